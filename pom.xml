@@ -63,6 +63,7 @@
     <protobuf.version>${oldest.protobuf.version}</protobuf.version>
     <newest.protobuf.version>4.36.2</newest.protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <asm.version>9.9.1</asm.version>
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- The oldest versions that an application may bring instead; HostEnvironment names them, HostEnvironmentTest uses them. -->
@@ -164,6 +165,11 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

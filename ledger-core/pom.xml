@@ -36,6 +36,10 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -107,6 +111,7 @@
                     <include>org.bouncycastle:bcutil-jdk18on</include>
                     <include>org.bouncycastle:bcpkix-jdk18on</include>
                     <include>com.google.protobuf:protobuf-java</include>
+                    <include>org.ow2.asm:asm</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>
                 </bannedDependencies>

@@ -2,11 +2,14 @@ package org.tallystick.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
@@ -17,8 +20,13 @@ import org.tallystick.model.Receipt;
  * @param submitted whether it is final, and with which receipt
  * @param call the call
  * @param records those of its contract
+ * @param others those of contracts and versions that may have reverted it or announced something
  */
-public record CallResult<R>(SubmitResult submitted, Call<R> call, ContractRecords records) {
+public record CallResult<R>(
+        SubmitResult submitted,
+        Call<R> call,
+        ContractRecords records,
+        Function<ContractId, Optional<ContractRecords>> others) {
     /**
      * The contract's answer.
      *
@@ -29,7 +37,7 @@ public record CallResult<R>(SubmitResult submitted, Call<R> call, ContractRecord
         try {
             if (submitted instanceof SubmitResult.Final ended
                     && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
-                throw RevertedException.of(reverted, records);
+                throw RevertedException.of(reverted, records, others);
             }
             return records.answer(call, submitted.resultOrThrow());
         } catch (MalformedException e) {
@@ -42,13 +50,22 @@ public record CallResult<R>(SubmitResult submitted, Call<R> call, ContractRecord
         return submitted.receiptOrThrow();
     }
 
-    /** What the contract announced in the call, in order; throws as {@link SubmitResult#receiptOrThrow}. */
+    /** The events of the call that have records, in order; throws as {@link SubmitResult#receiptOrThrow}. */
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receiptOrThrow().events()) {
-            events.add(read(records, event));
+            knowing(event.contract(), event.name(), records, others).ifPresent(known -> events.add(read(known, event)));
         }
         return events;
+    }
+
+    /** The records with an event or a reason: the caller's own, where they have it. */
+    static Optional<ContractRecords> knowing(
+            ContractId contract,
+            String name,
+            ContractRecords own,
+            Function<ContractId, Optional<ContractRecords>> others) {
+        return own.id().equals(contract) && own.knows(name) ? Optional.of(own) : others.apply(contract);
     }
 
     static Event read(ContractRecords records, ContractEvent event) {

@@ -2,7 +2,9 @@ package org.tallystick.api;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.model.Hash;
 
 /** The state of a node. */
@@ -29,12 +31,40 @@ public sealed interface Health {
      * @param missing names of validators that are offline: the ledger tolerates them, but fewer further faults
      * @param damage of the store that is known and could not be repaired; the node continues
      * @param clock what is wrong with a clock, if the host's differs from the ledger's time by more than 5 s
+     * @param lacks versions that the governors have released and this node does not have; it stops when one comes into force
      */
-    record Running(Role role, List<String> missing, StoreDamage damage, Optional<ClockDifference> clock)
+    record Running(
+            Role role,
+            List<String> missing,
+            StoreDamage damage,
+            Optional<ClockDifference> clock,
+            List<MissingVersion> lacks)
             implements Health {
         /** Copies the list. */
         public Running {
             missing = List.copyOf(missing);
+            lacks = List.copyOf(lacks);
+        }
+    }
+
+    /**
+     * A version of a contract or of the protocol that this node does not have.
+     *
+     * @param name the contract's id, or {@link Release#PROTOCOL}
+     * @param version its number
+     * @param height of the first block that needs it, at the earliest
+     * @param timeLeft until then, roughly, at the recent pace of blocks; empty while none come
+     * @param otherCode whether the node has a version of this number, with another fingerprint
+     */
+    record MissingVersion(String name, int version, long height, Optional<Duration> timeLeft, boolean otherCode) {
+        /** The reason and the remedy, for operators. */
+        public String suggestion() {
+            String left = timeLeft.filter(time -> !time.isZero())
+                    .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
+                    .orElse("");
+            return "Version " + version + " of " + name + " is needed from block " + height + left + ". "
+                    + (otherCode ? "This node has other code under that number. " : "") + "Restart this node with "
+                    + (name.equals(Release.PROTOCOL) ? "a later Tallystick." : "the released version.");
         }
     }
 
@@ -234,6 +264,14 @@ public sealed interface Health {
                 return "A contract failed: " + message
                         + ". Compare the Java version, the class path and the sizes of heap"
                         + " and stack with those of the other nodes, then restart the node.";
+            }
+        }
+
+        /** A version is in force that this node does not have. It answers reads, and goes on when restarted with it. */
+        record VersionMissing(MissingVersion missing) implements Failure {
+            @Override
+            public String suggestion() {
+                return missing.suggestion();
             }
         }
 

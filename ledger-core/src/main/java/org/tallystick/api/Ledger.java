@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,9 @@ public interface Ledger extends AutoCloseable {
      */
     ContractRecords records(Class<?> type);
 
+    /** The records of the newest version of a contract that this node has; empty when it has none with records. */
+    Optional<ContractRecords> records(ContractId contract);
+
     /** Queries a contract's state after the last final block. Fails with {@link RevertedException} when it cannot answer. */
     default <R> CompletableFuture<R> query(Query<R> query) {
         ContractRecords records = records(query.getClass());
@@ -95,9 +99,9 @@ public interface Ledger extends AutoCloseable {
         return query(records.id(), records.encode(query), height).thenApply(result -> read(records, query, result));
     }
 
-    private static <R> R read(ContractRecords records, Query<R> query, QueryResult result) {
+    private <R> R read(ContractRecords records, Query<R> query, QueryResult result) {
         if (result instanceof QueryResult.Reverted reverted && reverted.reason().isPresent()) {
-            throw RevertedException.of(reverted.reason().get(), records);
+            throw RevertedException.of(reverted.reason().get(), records, this::records);
         }
         try {
             return records.answer(query, result.resultOrThrow());
@@ -158,7 +162,16 @@ public interface Ledger extends AutoCloseable {
         return subscribe(from.height(), new EventFilter<>(records(type), type, from, listener));
     }
 
-    /** Changes of validators and parameters, for governors. */
+    /**
+     * Starts making the calls that a contract names as due, while this node is in step.
+     *
+     * @param account sends them, at most 256 at once
+     * @param every the mean pause between two questions to the contract; at least 10 ms
+     * @param report receives what became of each call, one after another; may block
+     */
+    Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report);
+
+    /** Proposals, their previews, and recovery, for governors. */
     LedgerGovernance governance();
 
     /** Backup and repair of this node's store, for operators. */

@@ -7,10 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
@@ -45,11 +41,7 @@ public final class LedgerBuilder {
     private Consumer<StoreDamage> onStoreDamage = now -> {};
     private Optional<Consumer<Health>> onHealthChange = Optional.empty();
 
-    LedgerBuilder() {
-        contracts.add(new AccessContract());
-        contracts.add(new AccountsContract());
-        contracts.add(new TokenContract());
-    }
+    LedgerBuilder() {}
 
     /** The genesis; must be identical on all nodes. */
     public LedgerBuilder genesis(Genesis value) {
@@ -90,7 +82,8 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Adds a contract of the application. {@code accounts}, {@code token} and {@code governance} are built in. The genesis lists which run. */
+    /** Adds a contract of the application, or another version of one. The genesis and the governors' releases say which run.
+     * Built in are {@code access}, {@code accounts}, {@code governance}, {@code members}, {@code registry} and {@code token}. */
     public LedgerBuilder contract(Contract<?> value) {
         contracts.add(Objects.requireNonNull(value, "contract"));
         return this;
@@ -157,9 +150,7 @@ public final class LedgerBuilder {
         require(storage, "storage");
         require(transport, "transport");
         require(engine, "engine");
-        ConsensusEngine chosen = engine;
-        List<Contract<?>> all = new ArrayList<>(contracts);
-        all.add(new GovernanceContract(config -> chosen.require(config.validators(), config.parameters())));
+
         return HostEnvironment.open(() -> OwnThread.call(
                 "open",
                 () -> NodeSupervisor.open(
@@ -170,7 +161,7 @@ public final class LedgerBuilder {
                                 storage,
                                 transport,
                                 engine,
-                                all,
+                                contracts,
                                 signatures,
                                 syncLimits,
                                 clock),

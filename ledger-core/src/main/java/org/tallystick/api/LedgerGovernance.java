@@ -2,35 +2,50 @@ package org.tallystick.api;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceStatus;
-import org.tallystick.contract.governance.MembershipPreview;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.LedgerConfig;
 
-/** How governors change the validators and parameters of a ledger, and make calls together. */
+/** How governors make calls together, and so change validators, parameters, roles, members and contracts. */
 public interface LedgerGovernance {
     /** The open proposals and scheduled changes, as of the last final block; empty when the ledger has no governors. */
     CompletableFuture<Optional<GovernanceStatus>> status();
 
     /**
-     * Previews changes: quorum and fault tolerance before and after, and warnings. Has no effect on the ledger.
+     * A proposal of calls for the present epoch, valid for 30 days. A governor sends it with {@code GovernanceContract.Propose}.
      *
-     * @throws IllegalArgumentException when the changes do not fit what is in force, with the reason
+     * @throws IllegalArgumentException when this node has no contract with one of the calls, or a call does not fit
      */
-    MembershipPreview preview(List<Change> changes);
+    Proposal proposal(Call<?>... calls);
 
     /**
-     * A call that the governors can decide on: part of a proposal. Its sender will be {@code GovernanceContract.ACCOUNT}.
+     * The call that brings a contract or a new version of it into force, for a proposal. Reads the contract's class files.
      *
-     * @throws IllegalArgumentException when the ledger lists no contract with this call, or the call does not fit
+     * @param height of the first block that it is to execute; 0 for as soon as a quorum of validators carries it
+     * @throws IllegalArgumentException when it cannot read the records of an earlier version, or its schema is too large
      */
-    Change change(Call<?> call);
+    Release release(Contract<?> contract, long height);
+
+    /** Runs the calls of a proposal on the state after the last final block, without any effect on the ledger. */
+    CompletableFuture<Preview> preview(Proposal proposal, Locale reader);
+
+    /**
+     * Approves a proposal, provided that it would still do what the governor has seen. Fails as {@link CallResult#resultOrThrow}.
+     *
+     * @return empty when the approval is final; else nothing was sent, and this is the {@link Preview#since difference}
+     * @throws IllegalArgumentException when the preview is of another proposal
+     */
+    CompletableFuture<List<String>> approve(AccountClient governor, OpenProposal proposal, Preview seen);
 
     /**
      * This node's signed statement that it has caught up. The governance contract requires it before a new voting key takes

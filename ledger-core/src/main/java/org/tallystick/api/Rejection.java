@@ -19,6 +19,8 @@ public record Rejection(Reason reason, String message) {
         BAD_SIGNATURE,
         /** The signatures are not those that the account needs. */
         WRONG_SIGNERS,
+        /** The network is closed or hybrid, and no gatekeeper has admitted the account. */
+        NOT_ADMITTED,
         /** Its valid-until time has passed. */
         EXPIRED,
         /** Its valid-until time lies further ahead than the ledger's parameters allow. */

@@ -2,10 +2,12 @@ package org.tallystick.api;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.Reason;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 
@@ -30,8 +32,11 @@ public final class RevertedException extends LedgerException {
     }
 
     /** Of a contract with records. */
-    static RevertedException of(Outcome.Reverted reverted, ContractRecords called) {
-        if (!reverted.contract().equals(called.id())) {
+    static RevertedException of(
+            Outcome.Reverted reverted, ContractRecords own, Function<ContractId, Optional<ContractRecords>> others) {
+        ContractRecords called = CallResult.knowing(reverted.contract(), reverted.code(), own, others)
+                .orElse(null);
+        if (called == null) {
             return new RevertedException(reverted.code(), "contract " + reverted.contract() + ", which was asked");
         }
         try {

@@ -4,9 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
@@ -59,16 +58,13 @@ public interface CallContext extends StateReader {
     /** Removes a key of the contract's own state, whether or not it is there. */
     void delete(Bytes key);
 
-    /** Replaces the keys of an account; for {@code AccountsContract} only. */
-    void setAccount(AccountId account, AccountRecord keys);
-
     /**
-     * Makes a call of another contract with this one as its sender; for {@code GovernanceContract} only.
+     * Reverts the call unless its sender has a role of the contract {@code access} now.
      *
-     * @return false when the ledger has no such contract
-     * @throws ContractRevert when it reverts, and with it must the whole call; names the contract
+     * @param scope where it is needed: names with '/' between them, such as {@code delft/sport}; empty for everywhere
+     * @param amount for which it is needed, or zero
      */
-    boolean call(ContractId contract, Bytes call) throws ContractRevert;
+    void requireRole(String role, String scope, Amount amount) throws ContractRevert;
 
     /** Emits an event, a record of the contract. */
     void emit(Event event);

@@ -215,6 +215,11 @@ public final class ContractRecords {
         return (Event) find(events, event.name()).decode(event.data());
     }
 
+    /** Whether this version has an event or a reason of a name. */
+    public boolean knows(String name) {
+        return events.containsKey(name) || reasons.containsKey(name);
+    }
+
     /** Reads why this contract reverted. */
     public Reason reason(Outcome.Reverted reverted) throws MalformedException {
         return (Reason) find(reasons, reverted.code()).decode(reverted.values());

@@ -146,6 +146,13 @@ public abstract class RecordContract implements Contract<Call<?>> {
                 listed);
     }
 
+    /** Reverts the call or query with a reason, unless a condition holds. */
+    protected static void require(boolean holds, Reason otherwise) throws ContractRevert {
+        if (!holds) {
+            throw new ContractRevert(otherwise);
+        }
+    }
+
     private void requireOpen() {
         if (records != null) {
             throw new IllegalStateException(

@@ -84,7 +84,8 @@ public final class StateMap<K, V> {
         return out.toBytes();
     }
 
-    Bytes encode(V value) {
+    /** A value as the state has it. */
+    public Bytes encode(V value) {
         return values.encode(value);
     }
 

@@ -1,5 +1,7 @@
 package org.tallystick.contract;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -22,5 +24,15 @@ public interface StateReader {
      */
     default <R> R query(Query<R> query) throws ContractRevert {
         throw new IllegalStateException("no other contract can be asked here");
+    }
+
+    /**
+     * For how long in all this contract, or a call of it, has been stopped. Terms do not run meanwhile: keep this value when a
+     * term begins, and move its end by what has been added since.
+     *
+     * @param now the block's time; in a query a time from the last block's on
+     */
+    default Duration stoppedFor(Instant now) {
+        throw new IllegalStateException("stops cannot be read here");
     }
 }

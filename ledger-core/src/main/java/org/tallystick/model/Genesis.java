@@ -37,11 +37,20 @@ public record Genesis(
     /** The contract that a ledger with a governance lists, and no other does. */
     public static final ContractId GOVERNANCE_CONTRACT = new ContractId("governance");
 
+    /** The contract through which governors release others. */
+    public static final ContractId REGISTRY_CONTRACT = new ContractId("registry");
+
+    /** The contract of a ledger on which only admitted accounts write. */
+    public static final ContractId MEMBERS_CONTRACT = new ContractId("members");
+
+    /** The most nodes of a ledger with the contract {@code members}, the validators' included. */
+    public static final int MAX_MEMBER_NODES = 1_000;
+
     /** The most nodes admitted beside the validators' own. */
     public static final int MAX_NODES = 10_000;
 
     /** The most contracts. */
-    public static final int MAX_CONTRACTS = 1_000;
+    public static final int MAX_CONTRACTS = 256;
 
     /** The most accounts with keys of their own from the start. */
     public static final int MAX_ACCOUNTS = 10_000;
@@ -94,6 +103,13 @@ public record Genesis(
                     "a genesis must have both governors and the contract governance, or neither;"
                             + " this one has only the " + (listed ? "contract" : "governors"));
         }
+        if (contracts.stream().anyMatch(contract -> contract.id().equals(MEMBERS_CONTRACT))) {
+            if (governance.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "a closed or hybrid network needs governors, who name its gatekeepers");
+            }
+            requireAtMost(MAX_MEMBER_NODES - validators.size(), nodes, "further nodes in a closed or hybrid network");
+        }
         if (governance.isPresent()) {
             Governance.requireRoom(parameters);
             if (validators.size() > Governance.MAX_VALIDATORS) {
@@ -121,6 +137,11 @@ public record Genesis(
     /** The validators and parameters of the first epoch. */
     public LedgerConfig config() {
         return new LedgerConfig(validators, parameters);
+    }
+
+    /** Whether the ledger has a contract from the start. */
+    public boolean lists(ContractId contract) {
+        return contracts.stream().anyMatch(listed -> listed.id().equals(contract));
     }
 
     /** Whether the ledger lets a node connect from the start. */
@@ -159,6 +180,17 @@ public record Genesis(
             return this;
         }
 
+        /** Only admitted nodes connect, and only admitted accounts write; lists {@code access} and {@code members}. */
+        public Builder closedNetwork() {
+            openNetwork = false;
+            return contract(new ContractId("access"), 1).contract(MEMBERS_CONTRACT, 1);
+        }
+
+        /** Every node may connect and read; otherwise as {@link #closedNetwork}. */
+        public Builder hybridNetwork() {
+            return closedNetwork().openNetwork();
+        }
+
         /** Lets every node connect. */
         public Builder openNetwork() {
             openNetwork = true;
@@ -188,10 +220,10 @@ public record Genesis(
             return this;
         }
 
-        /** The governors; lists the contract {@code governance} too. Without this call: none. */
+        /** The governors; lists the contracts {@code governance} and {@code registry} too. Without this call: none. */
         public Builder governance(Governance value) {
             governance = value;
-            return contract(GOVERNANCE_CONTRACT, 1);
+            return contract(GOVERNANCE_CONTRACT, 1).contract(REGISTRY_CONTRACT, 1);
         }
 
         /**
@@ -209,6 +241,7 @@ public record Genesis(
                     nodes.stream().sorted().toList(),
                     parameters,
                     contracts.stream()
+                            .distinct()
                             .sorted(Comparator.comparing(ContractRef::id))
                             .toList(),
                     accounts.stream()

@@ -31,8 +31,11 @@ public record Parameters(
         int maxViewTimeoutMs,
         int heartbeatMs,
         @MaxBytes(1024) Bytes engineSettings) {
-    /** The highest {@link #protocol} that this version of the library knows. */
-    public static final int MAX_PROTOCOL = 1;
+    /**
+     * The highest {@link #protocol} that this version of the library knows. In protocol 2 each signature of a transaction after
+     * the first costs resource units.
+     */
+    public static final int MAX_PROTOCOL = 2;
 
     /** The most transactions in a block, whatever the settings. */
     public static final int MAX_BLOCK_TRANSACTIONS = 100_000;

@@ -1,5 +1,7 @@
 package org.tallystick.proof;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.AccountCodec;
@@ -9,6 +11,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -52,5 +55,10 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
         }
         throw new LedgerException(
                 "the answer also needs the contract with " + query.getClass().getName());
+    }
+
+    @Override
+    public Duration stoppedFor(Instant now) {
+        return new AccessContract().stoppedFor(new ProvenState(proof, AccessContract.ID, others), contract, now);
     }
 }

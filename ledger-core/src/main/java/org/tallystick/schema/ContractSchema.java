@@ -33,7 +33,7 @@ public record ContractSchema(
         List<RecordType> reasons,
         List<Table> tables,
         SortedMap<String, SortedMap<String, String>> labels) {
-    private static final Pattern VALUE = Pattern.compile("\\{(\\w+)}");
+    private static final Pattern VALUE = Pattern.compile("\\{([\\w.]+)}");
 
     /** A call or query, and the type of its answer. */
     public record Operation(RecordType type, FieldType answer) {}
@@ -107,7 +107,9 @@ public record ContractSchema(
     private String shown(RecordValue value, String name, String language) {
         for (int i = 0; i < value.values().size(); i++) {
             RecordType.Field field = value.type().fields().get(i);
-            if (field.name().equals(name)) {
+            if (name.startsWith(field.name() + ".") && value.values().get(i) instanceof RecordValue nested) {
+                return shown(nested, name.substring(field.name().length() + 1), language);
+            } else if (field.name().equals(name)) {
                 String text = String.valueOf(value.values().get(i));
                 return field.type() instanceof FieldType.Choice choice
                         ? label(choice.name() + "." + text, language).orElse(text)

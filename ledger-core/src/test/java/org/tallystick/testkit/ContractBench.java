@@ -23,13 +23,14 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.mempool.TransactionValidator;
@@ -42,7 +43,6 @@ import org.tallystick.model.AccountRecord;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
-import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
@@ -51,6 +51,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
+import org.tallystick.schema.SchemaEvolution;
 import org.tallystick.spi.consensus.EpochInfo;
 
 /**
@@ -84,7 +85,7 @@ public final class ContractBench {
     private Instant now = Instant.ofEpochMilli(1_700_000_000_000L);
     private Optional<Receipt> last = Optional.empty();
     private Throwable trouble; // of the last call, or null
-    private ContractRegistry registry; // until the contracts change
+    private ContractSet registry; // until the contracts change
     private TransactionValidator checks; // with that registry
     private ElsewhereLoader elsewhere; // for those contracts
 
@@ -126,8 +127,14 @@ public final class ContractBench {
         now = now.plus(by);
     }
 
-    /** Replaces a contract by another version of it; the state stays. */
+    /** Replaces a contract by another version of it; the state stays. Throws as a node would if it cannot read the old records. */
     public void upgrade(Contract<?> next) {
+        registry()
+                .find(next.id())
+                .flatMap(Contract::asRecords)
+                .ifPresent(old -> next.asRecords()
+                        .ifPresent(now -> SchemaEvolution.requireReadable(
+                                old.records().schema(), now.records().schema())));
         contracts.replaceAll(old -> old.id().equals(next.id()) ? next : old);
         registry = null;
     }
@@ -197,12 +204,12 @@ public final class ContractBench {
         return registry().of(type);
     }
 
-    private ContractRegistry registry() {
+    private ContractSet registry() {
         if (registry == null) {
             registry = registry(contracts);
             elsewhere = ElsewhereLoader.of(contracts);
             copies.clear();
-            checks = new TransactionValidator(chainId, () -> Parameters.DEFAULT, registry, new MockVerifier(), 0);
+            checks = new TransactionValidator(chainId, () -> Parameters.DEFAULT, this::registry, new MockVerifier(), 0);
         }
         return registry;
     }
@@ -212,11 +219,8 @@ public final class ContractBench {
         return checks;
     }
 
-    private static ContractRegistry registry(List<? extends Contract<?>> contracts) {
-        List<ContractRef> listed = contracts.stream()
-                .map(contract -> new ContractRef(contract.id(), contract.version()))
-                .toList();
-        return ContractRegistry.select(listed, List.copyOf(contracts), new MockVerifier());
+    private static ContractSet registry(List<? extends Contract<?>> contracts) {
+        return ContractSet.of(contracts, new MockVerifier());
     }
 
     private Bytes call(AccountId sender, Contract<?> contract, Bytes call) throws ContractRevert {
@@ -321,7 +325,14 @@ public final class ContractBench {
                 none,
                 Bytes.EMPTY);
         BlockState parent = new BlockState(
-                header, hashOf(height - 1), tree, MerkleFrontier.EMPTY, this::stored, OUTLOOK, ContractBench::hashOf);
+                header,
+                hashOf(height - 1),
+                tree,
+                MerkleFrontier.EMPTY,
+                this::stored,
+                OUTLOOK,
+                Versions.NONE,
+                ContractBench::hashOf);
         Execution execution = new Execution(registry(observed), parent, now.toEpochMilli());
         return new BenchRun(execution.add(transaction), execution.finish());
     }

@@ -6,14 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.FieldType;
-import org.tallystick.schema.RecordType;
+import org.tallystick.schema.SchemaEvolution;
 
 /**
  * Keeps the schema of each version of a contract as a file beside the tests, such as {@code guestbook-1.json}, and compares.
@@ -46,7 +43,11 @@ public final class ReleasedSchemas {
         }
         Path before = file(directory, schema, schema.version() - 1);
         if (Files.exists(before)) {
-            requireReadable(ContractSchema.parse(Files.readString(before)), schema);
+            try {
+                SchemaEvolution.requireReadable(ContractSchema.parse(Files.readString(before)), schema);
+            } catch (IllegalArgumentException e) {
+                throw new AssertionError(e.getMessage(), e);
+            }
         }
     }
 
@@ -61,59 +62,5 @@ public final class ReleasedSchemas {
         old.stream().filter(line -> !now.contains(line)).forEach(line -> lines.add("- " + line.strip()));
         now.stream().filter(line -> !old.contains(line)).forEach(line -> lines.add("+ " + line.strip()));
         return String.join("\n", lines);
-    }
-
-    /** What the version before has written must mean the same to the new one. */
-    private static void requireReadable(ContractSchema before, ContractSchema now) throws MalformedException {
-        Map<?, ?> old = types(before);
-        Map<?, ?> types = types(now);
-        List<String> problems = new ArrayList<>();
-        old.forEach((name, type) -> {
-            Object present = types.get(name);
-            if (present != null && !present.equals(type) && !isGrown((List<?>) type, (List<?>) present)) {
-                problems.add(name + " was " + type + " and is " + present + "; make another record beside it");
-            }
-        });
-        for (int i = 0; i < before.tables().size(); i++) {
-            ContractSchema.Table table = before.tables().get(i);
-            if (i >= now.tables().size()
-                    || !now.tables().get(i).name().equals(table.name())
-                    || !now.tables().get(i).key().equals(table.key())
-                    || now.tables().get(i).listed() != table.listed()
-                    || !isReadable(table.value(), now.tables().get(i).value())) {
-                problems.add("table " + table.name() + " must stay number " + (i + 1) + ", with the same key and value,"
-                        + " and listed or not as before");
-            }
-        }
-        if (!problems.isEmpty()) {
-            throw new AssertionError("version " + now.version() + " of " + now.contract() + " cannot read what version "
-                    + before.version() + " wrote: " + String.join("\n", problems));
-        }
-    }
-
-    /** Records may come beside those that a table had; each has its name before it. */
-    private static boolean isReadable(FieldType before, FieldType now) {
-        if (before instanceof FieldType.Variant old && now instanceof FieldType.Variant more) {
-            return names(more).containsAll(names(old));
-        }
-        boolean sameEnum = before instanceof FieldType.Choice old
-                && now instanceof FieldType.Choice more
-                && old.name().equals(more.name());
-        return sameEnum || before.equals(now);
-    }
-
-    private static List<String> names(FieldType.Variant variant) {
-        return variant.options().stream().map(RecordType::name).toList();
-    }
-
-    private static boolean isGrown(List<?> before, List<?> now) {
-        boolean isEnum = !before.isEmpty() && before.get(0) instanceof String;
-        return isEnum
-                && now.size() > before.size()
-                && now.subList(0, before.size()).equals(before);
-    }
-
-    private static Map<?, ?> types(ContractSchema schema) throws MalformedException {
-        return (Map<?, ?>) ((Map<?, ?>) JsonText.valueOf(JsonText.parse(schema.toJson()))).get("types");
     }
 }

@@ -11,10 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.Amount;
 
 @SuppressWarnings("SameNameButDifferent") // as those of two versions have
@@ -82,8 +80,7 @@ class ReleasedSchemasTest {
 
     @Test
     void theContractsOfTheLibraryAreAsReleased() {
-        for (RecordContract contract :
-                List.of(new AccessContract(), new AccountsContract(), new GovernanceContract(), new TokenContract())) {
+        for (RecordContract contract : BuiltInContracts.with(new GovernanceContract())) {
             assertThatCode(() -> ReleasedSchemas.check(contract, OURS)).doesNotThrowAnyException();
         }
     }

@@ -18,7 +18,7 @@ final class KeepAliveMonitor {
     private final Predicate<NodeId> admission;
     private final Duration round;
     private boolean planned;
-    private int rounds;
+
     private long plannedFor;
 
     KeepAliveMonitor(IoThread io, TransportTimings timings, PeerTable peers, Predicate<NodeId> admission) {
@@ -42,7 +42,7 @@ final class KeepAliveMonitor {
 
     private void look() {
         planned = false;
-        rounds++;
+
         long now = io.now();
         if (now - plannedFor < round.toNanos()) {
             peers.all().forEach(peer -> look(peer, now));
@@ -64,7 +64,7 @@ final class KeepAliveMonitor {
             peer.cut(
                     DisconnectReason.TOO_SLOW,
                     "it has not read for " + timings.writeStall().toMillis() + " ms");
-        } else if (rounds % ROUNDS_AN_INTERVAL == 0 && !admission.test(peer.peer())) {
+        } else if (!admission.test(peer.peer())) {
             peer.end(DisconnectReason.NOT_ADMITTED, "the ledger no longer admits node " + peer.peer());
         } else if (silent > timings.keepAlive().toNanos() && peer.askForLife(now, timings.keepAlive())) {
             peer.offer(Frames.control(

@@ -8,6 +8,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -36,6 +37,7 @@ public final class Entitlement extends EntitlementRecords {
     private final StateMap<PaymentId, Payment> payments = table("payments", PaymentId.class, Payment.class);
     private final StateMap<Sold, Limits> limits = lookup("limits", Sold.class, Limits.class);
     private final StateMap<Sold, Amount> sold = lookup("sold", Sold.class, Amount.class);
+    private final StateMap<Deadline, Boolean> deadlines = table("deadlines", Deadline.class, Boolean.class);
 
     /** The rule for each call and query. */
     public Entitlement() {
@@ -65,6 +67,21 @@ public final class Entitlement extends EntitlementRecords {
         call(Cancel.class, this::cancel);
         act(Refund.class, this::refund);
         call(PayOut.class, this::payOut);
+        act(Reimburse.class, this::reimburse);
+        query(
+                Due.class,
+                (due, state) -> deadlines.entries(state).first(100).stream()
+                        .filter(entry ->
+                                !running(state, due.now()).isBefore(entry.key().at()))
+                        .map(entry -> new Confirm(entry.key().payment()))
+                        .toList());
+        query(
+                Spendable.class,
+                (of, state) -> plans.get(state, of.scheme())
+                        .filter(plan -> plan.state() != State.CLOSED
+                                && running(state, of.now()).isBefore(plan.end()))
+                        .map(plan -> plan.budget().left())
+                        .orElse(Amount.ZERO));
         query(PlanOf.class, (of, state) -> plans.get(state, of.scheme()));
         query(RightOf.class, (of, state) -> rights.get(state, of.owner()));
         query(PaymentOf.class, (of, state) -> payments.get(state, of.payment()));
@@ -74,10 +91,14 @@ public final class Entitlement extends EntitlementRecords {
                         shops.get(state, new Member(of.scheme(), of.shop())).orElse(Shop.NEW));
     }
 
-    private static void require(boolean holds, Reason otherwise) throws ContractRevert {
-        if (!holds) {
-            throw new ContractRevert(otherwise);
-        }
+    /** The clock of terms, which stands still while the contract is stopped. */
+    private static Instant running(StateReader state, Instant now) {
+        return now.minus(state.stoppedFor(now));
+    }
+
+    private static void requireBeforeEnd(CallContext context, Plan plan) throws ContractRevert {
+        Instant end = plan.end().plus(context.stoppedFor(context.timestamp()));
+        require(context.timestamp().isBefore(end), new OutsideTerm(plan.terms().from(), end));
     }
 
     private static void requireAtMost(Amount amount, Amount left, Reason otherwise) throws ContractRevert {
@@ -85,7 +106,7 @@ public final class Entitlement extends EntitlementRecords {
     }
 
     private static void requireIssuer(CallContext context, Scheme scheme, Amount cents) throws ContractRevert {
-        AccessContract.requireRole(context, ISSUER, scheme.name(), cents);
+        context.requireRole(ISSUER, scheme.name(), cents);
     }
 
     private Plan plan(CallContext context, Scheme scheme) throws ContractRevert {
@@ -98,12 +119,13 @@ public final class Entitlement extends EntitlementRecords {
 
     private void setScheme(SetScheme call, CallContext context) throws ContractRevert {
         requireIssuer(context, call.scheme(), Amount.ZERO);
-        Plan old = plans.get(context, call.scheme()).orElse(new Plan(State.WAITING, call.terms(), Budget.NONE));
+        Instant end = call.terms().until().minus(context.stoppedFor(context.timestamp()));
+        Plan old = plans.get(context, call.scheme()).orElse(new Plan(State.WAITING, call.terms(), end, Budget.NONE));
         boolean waits = old.state() == State.WAITING;
         boolean possible = old.state() != State.CLOSED
                 && (waits || (call.state() != State.WAITING && call.terms().equals(old.terms())));
         require(possible, new WrongState(old.state()));
-        plans.put(context, call.scheme(), new Plan(call.state(), call.terms(), old.budget()));
+        plans.put(context, call.scheme(), new Plan(call.state(), call.terms(), waits ? end : old.end(), old.budget()));
     }
 
     private void admit(CallContext context, Member shop, Admission next, List<Product> products) throws ContractRevert {
@@ -119,7 +141,7 @@ public final class Entitlement extends EntitlementRecords {
         rights.put(context, owner, new Right(own, right.active(), right.lastPayment()));
         Plan plan = plan(context, owner.scheme());
         Budget all = plan.budget().plus(grant, reserve, pay, refund);
-        plans.put(context, owner.scheme(), new Plan(plan.state(), plan.terms(), all));
+        plans.put(context, owner.scheme(), new Plan(plan.state(), plan.terms(), plan.end(), all));
     }
 
     /** Checks what a person is to have, and that the sender may grant it. */
@@ -128,7 +150,7 @@ public final class Entitlement extends EntitlementRecords {
         Terms terms = plan.terms();
         requireIssuer(context, owner.scheme(), after.times(terms.cents()));
         require(plan.state() != State.CLOSED, new WrongState(plan.state()));
-        require(context.timestamp().isBefore(terms.until()), new OutsideTerm(terms.from(), terms.until()));
+        requireBeforeEnd(context, plan);
         requireAtMost(after, terms.each(), new LimitReached(terms.each()));
         Amount others = plan.budget().granted().minus(before);
         requireAtMost(others.plus(after), terms.total(), new SoldOut(remaining(terms.total(), others)));
@@ -157,10 +179,10 @@ public final class Entitlement extends EntitlementRecords {
 
     private void setCard(SetCard call, CallContext context) throws ContractRevert {
         Owner owner = call.owner();
-        right(context, owner);
+        Amount budget = right(context, owner).budget().granted();
         Optional<Card> own = cards.get(context, new Member(owner.scheme(), context.sender()))
                 .filter(card ->
-                        card.person().equals(owner.person()) && card.left().compareTo(call.upTo()) >= 0);
+                        card.person().equals(owner.person()) && card.left().compareTo(budget) > 0);
         if (own.isEmpty()) {
             requireIssuer(context, owner.scheme(), Amount.ZERO);
         }
@@ -185,6 +207,26 @@ public final class Entitlement extends EntitlementRecords {
             return before.get().booking();
         }
         context.accept(call.consent());
+        Shop shop = shop(context, purchase);
+        boolean offered = shop.products().isEmpty() || shop.products().contains(purchase.product());
+        require(shop.admission() == Admission.ADMITTED && offered, new NotAdmitted(shop.admission()));
+        return reserve(context, id, purchase, purchase.later() ? Booking.RESERVED : Booking.PAID);
+    }
+
+    /** The holder takes the place of the shop, and is paid out like one. */
+    private void reimburse(Reimburse call, CallContext context) throws ContractRevert {
+        PaymentId id = new PaymentId(context.sender(), call.number());
+        reserve(
+                context,
+                id,
+                new Purchase(call.scheme(), id.card(), call.product(), call.amount(), false),
+                Booking.CLAIMED);
+    }
+
+    private Booking reserve(CallContext context, PaymentId id, Purchase purchase, Booking wanted)
+            throws ContractRevert {
+        Optional<Booking> earlier = payments.get(context, id).map(Payment::booking);
+        require(earlier.isEmpty(), new WrongBooking(earlier));
         requireOpen(context, purchase);
         Member member = new Member(purchase.scheme(), id.card());
         Card card = cards.get(context, member).orElseThrow(() -> new ContractRevert(new NoRight()));
@@ -201,21 +243,18 @@ public final class Entitlement extends EntitlementRecords {
         rights.put(context, owner, new Right(right.budget(), true, context.timestamp()));
         change(context, owner, 0, purchase.amount().units(), 0, 0);
         count(context, purchase, card.person(), purchase.amount().units());
-        Booking booking = purchase.later() ? Booking.RESERVED : Booking.PAID;
-        Payment payment = new Payment(purchase, card.person(), booking, context.timestamp(), Amount.ZERO);
-        return book(context, id, payment, since.compareTo(HELD) < 0 ? Booking.HELD : booking);
+        Instant due = running(context, context.timestamp()).plus(RESERVATION);
+        Payment payment = new Payment(purchase, card.person(), wanted, context.timestamp(), due, Amount.ZERO);
+        return book(
+                context, id, payment, since.compareTo(HELD) < 0 && wanted != Booking.CLAIMED ? Booking.HELD : wanted);
     }
 
     private void requireOpen(CallContext context, Purchase purchase) throws ContractRevert {
         Plan plan = plan(context, purchase.scheme());
         Terms terms = plan.terms();
         require(plan.state() == State.ACTIVE, new WrongState(plan.state()));
-        boolean now = !context.timestamp().isBefore(terms.from())
-                && context.timestamp().isBefore(terms.until());
-        require(now, new OutsideTerm(terms.from(), terms.until()));
-        Shop shop = shop(context, purchase);
-        boolean offered = shop.products().isEmpty() || shop.products().contains(purchase.product());
-        require(shop.admission() == Admission.ADMITTED && offered, new NotAdmitted(shop.admission()));
+        require(!context.timestamp().isBefore(terms.from()), new OutsideTerm(terms.from(), terms.until()));
+        requireBeforeEnd(context, plan);
         requireAtMost(terms.smallest(), purchase.amount(), new TooSmall(terms.smallest()));
     }
 
@@ -252,14 +291,17 @@ public final class Entitlement extends EntitlementRecords {
         Purchase purchase = payment.purchase();
         Owner owner = new Owner(purchase.scheme(), payment.person());
         long units = purchase.amount().units();
-        if (next == Booking.PAID) {
+        deadlines.remove(context, new Deadline(payment.due(), id));
+        if (next == Booking.RESERVED) {
+            deadlines.put(context, new Deadline(payment.due(), id), true);
+        } else if (next == Booking.PAID) {
             change(context, owner, 0, -units, units, 0);
             earn(context, purchase, units);
         } else if (next == Booking.CANCELLED) {
             change(context, owner, 0, -units, 0, 0);
             count(context, purchase, payment.person(), -units);
         }
-        note(context, id, new Payment(purchase, payment.person(), next, payment.at(), payment.refunded()));
+        note(context, id, payment.with(next, payment.refunded()));
         return next;
     }
 
@@ -276,7 +318,7 @@ public final class Entitlement extends EntitlementRecords {
     private Payment open(CallContext context, PaymentId id) throws ContractRevert {
         Optional<Payment> payment = payments.get(context, id);
         Optional<Booking> booking = payment.map(Payment::booking);
-        boolean open = booking.equals(Optional.of(Booking.RESERVED)) || booking.equals(Optional.of(Booking.HELD));
+        boolean open = booking.isPresent() && booking.get() != Booking.PAID && booking.get() != Booking.CANCELLED;
         require(open, new WrongBooking(booking));
         return payment.get();
     }
@@ -285,19 +327,29 @@ public final class Entitlement extends EntitlementRecords {
     private Booking confirm(Confirm call, CallContext context) throws ContractRevert {
         Payment payment = open(context, call.payment());
         boolean reserved = payment.booking() == Booking.RESERVED;
-        boolean due = !context.timestamp().isBefore(payment.at().plus(RESERVATION));
+        boolean due = isDue(context, payment);
         if (!reserved || (!due && !context.sender().equals(payment.purchase().shop()))) {
             requireIssuer(context, payment.purchase().scheme(), Amount.ZERO);
         }
         boolean there = shop(context, payment.purchase()).admission() == Admission.ADMITTED;
-        return book(context, call.payment(), payment, there ? Booking.PAID : Booking.CANCELLED);
+        Booking next = payment.purchase().later() && !reserved ? Booking.RESERVED : Booking.PAID;
+        return book(
+                context,
+                call.payment(),
+                payment,
+                there || payment.booking() == Booking.CLAIMED ? next : Booking.CANCELLED);
+    }
+
+    private static boolean isDue(CallContext context, Payment payment) {
+        return !running(context, context.timestamp()).isBefore(payment.due());
     }
 
     private Booking cancel(Cancel call, CallContext context) throws ContractRevert {
         Payment payment = open(context, call.payment());
         AccountId sender = context.sender();
+        boolean holderMay = payment.purchase().later() && !isDue(context, payment); // else it may have the goods
         if (!sender.equals(payment.purchase().shop())
-                && !sender.equals(call.payment().card())) {
+                && !(holderMay && sender.equals(call.payment().card()))) {
             requireIssuer(context, payment.purchase().scheme(), Amount.ZERO);
         }
         return book(context, call.payment(), payment, Booking.CANCELLED);
@@ -309,7 +361,8 @@ public final class Entitlement extends EntitlementRecords {
         require(booking.equals(Optional.of(Booking.PAID)), new WrongBooking(booking));
         Payment payment = found.get();
         Purchase purchase = payment.purchase();
-        if (!context.sender().equals(purchase.shop())) {
+        if (!context.sender().equals(purchase.shop())
+                || purchase.shop().equals(call.payment().card())) {
             requireIssuer(context, purchase.scheme(), Amount.ZERO);
         }
         Amount left = purchase.amount().minus(payment.refunded());
@@ -319,7 +372,7 @@ public final class Entitlement extends EntitlementRecords {
         count(context, purchase, payment.person(), -units);
         earn(context, purchase, -units);
         Amount all = payment.refunded().plus(call.amount());
-        note(context, call.payment(), new Payment(purchase, payment.person(), Booking.PAID, payment.at(), all));
+        note(context, call.payment(), payment.with(Booking.PAID, all));
     }
 
     private Amount payOut(PayOut call, CallContext context) throws ContractRevert {
@@ -327,7 +380,7 @@ public final class Entitlement extends EntitlementRecords {
         Shop shop = shops.get(context, member).orElse(Shop.NEW);
         Amount due = remaining(shop.earned(), shop.paidOut());
         Amount cents = due.times(plan(context, call.scheme()).terms().cents());
-        AccessContract.requireRole(context, PAYER, call.scheme().name(), cents);
+        context.requireRole(PAYER, call.scheme().name(), cents);
         require(!due.isZero(), new NothingDue());
         shops.put(context, member, shop.plus(0, due.units()));
         context.emit(new PaidOut(call.scheme(), call.shop(), cents));

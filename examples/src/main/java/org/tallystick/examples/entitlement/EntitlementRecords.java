@@ -70,6 +70,8 @@ public abstract class EntitlementRecords extends RecordContract {
         RESERVED,
         /** Set aside until the issuer has looked at it. */
         HELD,
+        /** Set aside until the issuer has decided on the holder's bill. */
+        CLAIMED,
         /** The shop has earned it. */
         PAID,
         /** The holder has it back. */
@@ -94,8 +96,8 @@ public abstract class EntitlementRecords extends RecordContract {
         return Amount.of(Math.addExact(amount.units(), more));
     }
 
-    /** What the state holds of a scheme. */
-    public record Plan(State state, Terms terms, Budget budget) {}
+    /** What the state holds of a scheme; {@code end} is that of its terms on a clock that stops with the contract. */
+    public record Plan(State state, Terms terms, Instant end, Budget budget) {}
 
     /** The key of a person's right; a random number stands for the person, and only the issuer knows for whom. */
     public record Owner(Scheme scheme, Hash person) {}
@@ -145,8 +147,24 @@ public abstract class EntitlementRecords extends RecordContract {
     /** The card that paid, and the number in its consent: so a shop can ask what has become of a request. */
     public record PaymentId(AccountId card, long number) {}
 
-    /** A payment. */
-    public record Payment(Purchase purchase, Hash person, Booking booking, Instant at, Amount refunded) {}
+    /** A payment; a reservation is {@code due} by a clock that stops with the contract. */
+    public record Payment(Purchase purchase, Hash person, Booking booking, Instant at, Instant due, Amount refunded) {
+        Payment with(Booking next, Amount back) {
+            return new Payment(purchase, person, next, at, due, back);
+        }
+    }
+
+    /** The key of a reservation, in the order in which they become due. */
+    public record Deadline(Instant at, PaymentId payment) {}
+
+    /** A card asks back a bill that its holder has paid. The issuer, who gets the bill elsewhere, confirms or cancels. */
+    public record Reimburse(Scheme scheme, long number, Product product, Amount amount) implements Call<Void> {}
+
+    /** For a keeper: the reservations whose 14 days are over, at most 100. */
+    public record Due(Instant now) implements Query<List<Confirm>> {}
+
+    /** What the holders of a scheme can still spend together; what has lapsed does not count. */
+    public record Spendable(Scheme scheme, Instant now) implements Query<Amount> {}
 
     /** Begins, starts, pauses, resumes or closes a scheme. The terms stay once it has started. */
     public record SetScheme(Scheme scheme, Terms terms, State state) implements Call<Void> {}
@@ -175,7 +193,7 @@ public abstract class EntitlementRecords extends RecordContract {
             boolean active,
             @Published @MaxBytes(100) String reason) implements Call<Void> {}
 
-    /** Gives a card an amount to spend, zero for a lost one. From the issuer, or a card of the same person. */
+    /** Gives a card an amount to spend, zero for a lost one. From the issuer, or the person's card without a limit. */
     public record SetCard(Owner owner, AccountId card, Amount upTo) implements Call<Void> {}
 
     /** The shop submits a consent. Sent again, it answers what has become of the payment. */
@@ -184,7 +202,7 @@ public abstract class EntitlementRecords extends RecordContract {
     /** The shop has delivered, or the issuer has looked at a held payment. After 14 days anybody may send it. */
     public record Confirm(PaymentId payment) implements Call<Booking> {}
 
-    /** The shop, the holder or the issuer cancels what is not paid yet. */
+    /** The shop or the issuer cancels what is not paid yet, or the holder a reservation that is not due. */
     public record Cancel(PaymentId payment) implements Call<Booking> {}
 
     /** The shop or the issuer gives back part of a payment. If the shop has its money already, its next payout is lower. */

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Announced;
 import org.tallystick.api.BlockRef;
@@ -24,17 +23,12 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.quickstart.Guestbook;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -87,42 +81,8 @@ abstract class Snippets {
         });
     }
 
-    AccountClient changeKeys(
-            Ledger ledger, AccountClient alice, Signer newKey, Signer cardKey, List<AccountId> delegates)
-            throws Exception {
-        List<PublicKey> keys =
-                Stream.of(newKey.publicKey(), cardKey.publicKey()).sorted().toList();
-        alice.call(new AccountsContract.ChangeKeys(new AccountsContract.Keys(keys, 2, delegates)))
-                .get()
-                .resultOrThrow();
-        AccountClient again = ledger.account(alice.id(), List.of(newKey, cardKey));
-        return again;
-    }
-
     void requireRole(CallContext context, Amount amount) throws ContractRevert {
-        AccessContract.requireRole(context, "payer", "delft/sport", amount);
-    }
-
-    void grantRole(
-            Ledger ledger,
-            AccountClient governor,
-            AccountClient anyone,
-            AccountId official,
-            Instant endOfYear,
-            Instant validUntil)
-            throws Exception {
-        Change grant = ledger.governance()
-                .change(new AccessContract.Grant(
-                        new AccessContract.Holder("payer", official, "delft/sport"),
-                        new AccessContract.Terms(Optional.of(endOfYear), Amount.of(50_000))));
-        Proposal proposal = Proposal.of(ledger.config().epoch(), validUntil, grant);
-        Hash id = governor.call(new GovernanceContract.Propose(proposal)).get().resultOrThrow();
-        anyone.call(new GovernanceContract.Execute(governor.id(), id));
-    }
-
-    void stop(AccountClient official, Instant tomorrow) {
-        AccessContract.Halt halt = new AccessContract.Halt("", "leak", tomorrow);
-        official.call(new AccessContract.Stop(new AccessContract.Veto("till", "delft"), halt));
+        context.requireRole("payer", "delft/sport", amount);
     }
 
     void schemas() throws Exception {
@@ -187,18 +147,6 @@ abstract class Snippets {
                 alarm(stalled.report().suggestion());
             }
         });
-    }
-
-    long upgrade(CallContext context) {
-        long limit = context.height() < 500_000 ? 200 : 1_000;
-        return limit;
-    }
-
-    void change(Ledger ledger, AccountClient governor, AccountClient otherGovernor, Validator delft) throws Exception {
-        Instant validUntil = ledger.head().timestamp().plus(Duration.ofDays(1));
-        Proposal proposal = Proposal.of(ledger.config().epoch(), validUntil, new Change.AddValidator(delft));
-        Hash id = governor.call(new GovernanceContract.Propose(proposal)).get().resultOrThrow();
-        otherGovernor.call(new GovernanceContract.Approve(governor.id(), id));
     }
 
     void join(Ledger newNode, AccountClient anyone) {

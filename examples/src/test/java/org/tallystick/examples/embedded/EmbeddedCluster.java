@@ -17,13 +17,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -31,6 +35,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
@@ -66,11 +71,21 @@ final class EmbeddedCluster implements AutoCloseable {
             int strangers,
             ConsensusEngine engine,
             Parameters parameters) {
+        this(directory, validators, observers, strangers, engine, founding -> founding.parameters(parameters));
+    }
+
+    /** The same with any changes of the genesis. */
+    EmbeddedCluster(
+            Path directory,
+            int validators,
+            int observers,
+            int strangers,
+            ConsensusEngine engine,
+            UnaryOperator<Genesis.Builder> change) {
         this.engine = engine;
         this.directory = directory;
         SecureRandom random = new SecureRandom();
         Genesis.Builder founding = Genesis.builder("embedded", engine.name(), Instant.ofEpochSecond(1_700_000_000))
-                .parameters(parameters)
                 .contract(AccessContract.ID, AccessContract.VERSION)
                 .contract(TokenContract.ID, TokenContract.VERSION);
         for (int i = 0; i < validators + observers + strangers; i++) {
@@ -89,7 +104,7 @@ final class EmbeddedCluster implements AutoCloseable {
         if (engine.supportsReconfiguration()) {
             founding.governance(governance(validators));
         }
-        genesis = founding.build();
+        genesis = change.apply(founding).build();
         nodes = new Ledger[validators + observers + strangers];
     }
 
@@ -120,6 +135,29 @@ final class EmbeddedCluster implements AutoCloseable {
         Identity identity = identities.get(index);
         return new Validator(
                 "validator-" + index, identity.validatorKey().orElseThrow().publicKey(), identity.nodeId());
+    }
+
+    /** Enough governors decide on calls, through node 0; they have run there when this returns. */
+    void decide(Call<?>... calls) {
+        AccountClient first = nodes[0].account(governor(0));
+        CallResult<Hash> proposed = first.call(
+                        new GovernanceContract.Propose(nodes[0].governance().proposal(calls)))
+                .join();
+        List<Event> events = proposed.events();
+        for (int i = 1; i <= governors.size() / 2; i++) {
+            events = nodes[0].account(governor(i))
+                    .call(new GovernanceContract.Approve(first.id(), proposed.resultOrThrow()))
+                    .join()
+                    .events();
+        }
+        assertThat(events).contains(new GovernanceContract.Executed(proposed.resultOrThrow()));
+    }
+
+    /** Waits until a node has every block that node 0 has now. */
+    Ledger awaitInStep(int index) {
+        long height = nodes[0].head().height();
+        await().atMost(Duration.ofSeconds(30)).until(() -> nodes[index].head().height() >= height);
+        return nodes[index];
     }
 
     /** Closes a node for good. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,15 +27,12 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
@@ -69,8 +67,7 @@ class MembershipTest {
     /** Proposes and approves; the change is in force once newcomers are ready. */
     private static void decide(EmbeddedCluster cluster, Ledger via, Change... changes) throws Exception {
         AccountClient first = via.account(cluster.governor(0));
-        long epoch = via.config().epoch();
-        Proposal proposal = Proposal.of(epoch, via.head().timestamp().plusSeconds(600), changes);
+        Proposal proposal = via.governance().proposal(changes);
         Hash id = call(first, new GovernanceContract.Propose(proposal));
         for (int i = 1; i <= 2; i++) {
             call(via.account(cluster.governor(i)), new GovernanceContract.Approve(first.id(), id));
@@ -95,7 +92,14 @@ class MembershipTest {
             IntStream.range(0, 8).forEach(i -> load(payer, asset));
 
             Change add = new Change.AddValidator(cluster.validator(4));
-            assertThat(one.governance().preview(List.of(add)).after().quorum()).isEqualTo(4);
+            assertThat(one.governance()
+                            .preview(one.governance().proposal(add), Locale.ENGLISH)
+                            .get()
+                            .validators()
+                            .orElseThrow()
+                            .after()
+                            .quorum())
+                    .isEqualTo(4);
             decide(cluster, one, add);
             Ledger newcomer = cluster.start(4);
             await().atMost(Duration.ofSeconds(30))
@@ -194,39 +198,6 @@ class MembershipTest {
             await().atMost(Duration.ofSeconds(10))
                     .untilAsserted(() -> assertThat(EmbeddedCluster.supply(cluster.node(0), issuer, "EUR"))
                             .isEqualTo(20));
-        }
-    }
-
-    @Test
-    void governorsGrantARoleTogether() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
-            AccountClient clerk = cluster.account(0);
-            EmbeddedCluster.issue(clerk); // a first block, from whose time proposals count
-            Ledger one = cluster.node(0);
-            AccessContract.Holder payer = new AccessContract.Holder("payer", clerk.id(), "delft");
-            decide(
-                    cluster,
-                    one,
-                    one.governance().change(new AccessContract.Grant(payer, AccessContract.Terms.UNLIMITED)));
-            OpenProposal open =
-                    one.governance().status().get().orElseThrow().open().get(0);
-            call(clerk, new GovernanceContract.Execute(open.proposer(), open.id()));
-            AccessContract.RequireRole question = new AccessContract.RequireRole(
-                    clerk.id(), "payer", "delft/sport", Amount.of(5), one.head().timestamp());
-            for (Ledger node : cluster.all()) {
-                await().atMost(Duration.ofSeconds(10))
-                        .until(() -> node.head().height() >= one.head().height());
-                node.query(question).get(10, TimeUnit.SECONDS);
-            }
-            assertThat(one.query(new AccessContract.RequireRole(
-                            open.proposer(),
-                            "payer",
-                            "delft",
-                            Amount.ZERO,
-                            one.head().timestamp())))
-                    .failsWithin(Duration.ofSeconds(10))
-                    .withThrowableThat()
-                    .withMessageContaining("needs the role payer");
         }
     }
 }

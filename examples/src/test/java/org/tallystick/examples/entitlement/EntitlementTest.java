@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.AmountTooLarge;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
@@ -381,5 +382,59 @@ class EntitlementTest {
     @Test
     void itIsTheSameOnEveryNode() {
         ContractRules.check(new Entitlement());
+    }
+
+    @Test
+    void aCardWithALimitMakesNoFurtherCards() throws Exception {
+        bench.call(phone, new SetCard(child, card, Amount.of(1_000)));
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(card, new SetCard(child, shop, Amount.of(1_000))));
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(card, new SetCard(child, phone, Amount.ZERO)));
+    }
+
+    @Test
+    void aBillIsReimbursedOnceAndOnlyWhenTheIssuerApproves() throws Exception {
+        Entitlement.Reimburse bill = new Entitlement.Reimburse(SCHEME, 1, BICYCLE, Amount.of(700));
+        PaymentId id = new PaymentId(phone, 1);
+        bench.call(phone, bill);
+        bench.advance(Duration.ofDays(20));
+        assertReverts(new WrongBooking(Optional.of(Booking.CLAIMED)), () -> bench.call(phone, bill));
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(phone, new Confirm(id)));
+        bench.call(town, new Confirm(id));
+        assertThat(bench.call(town, new PayOut(SCHEME, phone))).isEqualTo(Amount.of(700));
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(phone, new Refund(id, Amount.of(700))));
+    }
+
+    @Test
+    void termsStandStillDuringAStopAndWhatHasLapsedIsNotCounted() throws Exception {
+        PaymentId reserved = pay(phone, purchase(BICYCLE, 100, true));
+        AccessContract.Halt halt =
+                new AccessContract.Halt("", "fraud", bench.now().plus(Duration.ofDays(10)));
+        bench.call(
+                GovernanceContract.ACCOUNT, new AccessContract.Stop(new AccessContract.Veto("entitlement", ""), halt));
+        bench.advance(Duration.ofDays(23));
+        assertThat(bench.query(new Entitlement.Due(bench.now()))).isEmpty();
+        bench.advance(Duration.ofDays(1));
+        assertThat(bench.query(new Entitlement.Due(bench.now()))).containsExactly(new Confirm(reserved));
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(phone, new Cancel(reserved)));
+
+        bench.advance(Duration.ofDays(285));
+        pay(phone, purchase(ANYTHING, 900, false));
+        assertThat(bench.query(new Entitlement.Spendable(SCHEME, bench.now()))).isEqualTo(Amount.of(29_000));
+        bench.advance(Duration.ofDays(1));
+        assertThat(bench.query(new Entitlement.Spendable(SCHEME, bench.now()))).isEqualTo(Amount.ZERO);
+    }
+
+    @Test
+    void aGrantCannotWrapRound() throws Exception {
+        Scheme huge = new Scheme("huge");
+        Amount all = AccessContract.ANY_AMOUNT;
+        role(Entitlement.ISSUER, "huge", all.units());
+        bench.call(
+                town,
+                new SetScheme(huge, new Terms(terms.from(), terms.until(), all, all, Amount.ZERO, 1), State.ACTIVE));
+        bench.call(town, new Issue(new Owner(huge, Hash.ZERO), phone, all));
+        assertReverts(
+                new AmountTooLarge(all, all),
+                () -> bench.call(town, new Issue(new Owner(huge, child.person()), card, all)));
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.contract.access;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.Call;
@@ -19,11 +20,12 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The built-in contract for roles, which other contracts ask with {@link #requireRole}. Every role has an admin role, whose
- * holders grant and revoke it, within their own scope and amount. That is {@link #ROOT} unless another is named. The governors
+ * The built-in contract for roles, which other contracts ask with {@link CallContext#requireRole}. Every role has an admin role, whose
+ * holders grant and revoke it, within their own scope, time and amount. That is {@link #ROOT} unless another is named. The governors
  * hold {@code ROOT} together, through the calls that they decide on, and cannot lose it. After OpenZeppelin's AccessControl.
  */
 public final class AccessContract extends RecordContract {
@@ -39,7 +41,7 @@ public final class AccessContract extends RecordContract {
     /** The role that stops contracts. Its scope is an organisation: a name without '/'. */
     public static final String STOPPER = "stopper";
 
-    /** For how long at most a contract is stopped by one word. */
+    /** For how long at most a contract is stopped by one request. */
     public static final Duration MAX_STOP = Duration.ofDays(30);
 
     /** The scope that covers all others. */
@@ -48,8 +50,15 @@ public final class AccessContract extends RecordContract {
     /** An amount that covers all others. */
     public static final Amount ANY_AMOUNT = Amount.of(Long.MAX_VALUE);
 
-    private static final List<String> UNSTOPPABLE =
-            List.of(ID.name(), GovernanceContract.ID.name(), AccountsContract.ID.name());
+    private static final List<String> UNSTOPPABLE = List.of(
+            ID.name(),
+            GovernanceContract.ID.name(),
+            AccountsContract.ID.name(),
+            Genesis.MEMBERS_CONTRACT.name(),
+            Genesis.REGISTRY_CONTRACT.name());
+
+    private static final int MAX_REQUESTS = 128;
+    private static final int MAX_REQUESTS_EACH = 8;
 
     /** How many holders one answer lists. */
     public static final int MAX_HOLDERS = 100;
@@ -89,16 +98,22 @@ public final class AccessContract extends RecordContract {
     }
 
     /** Gives an account a role, or the one that it has other terms. The sender must have the admin role there. */
+    @Label(in = "en", value = "Grant {holder.account} the role {holder.role} in \"{holder.scope}\".")
+    @Label(in = "nl", value = "Geef {holder.account} de rol {holder.role} in \"{holder.scope}\".")
     public record Grant(Holder holder, Terms terms) implements Call<Void> {}
 
     /** Takes a role from an account. The sender must have the admin role there. */
+    @Label(in = "en", value = "Revoke the role {holder.role} in \"{holder.scope}\" of {holder.account}.")
+    @Label(in = "nl", value = "Trek de rol {holder.role} in \"{holder.scope}\" van {holder.account} in.")
     public record Revoke(Holder holder) implements Call<Void> {}
 
     /** The sender gives up a role. */
     public record Renounce(
             @MaxBytes(32) String role, @MaxBytes(64) String scope) implements Call<Void> {}
 
-    /** Names the role whose holders grant and revoke another. The sender must have {@link #ROOT} everywhere. */
+    /** Names the role whose holders grant and revoke another. The sender must have {@link #ROOT} without any limit. */
+    @Label(in = "en", value = "Let holders of {admin} grant and revoke {role}.")
+    @Label(in = "nl", value = "Laat houders van {admin} de rol {role} geven en intrekken.")
     public record SetAdminRole(
             @MaxBytes(32) String role, @MaxBytes(32) String admin) implements Call<Void> {
         /** Rejects empty names. */
@@ -137,13 +152,18 @@ public final class AccessContract extends RecordContract {
      * Speaks for an organisation that wants a contract to stop. It stops while two organisations want that, by two accounts.
      * Calls marked {@link org.tallystick.contract.AlwaysPossible}, queries and proofs go on. The sender must have the role
      * {@link #STOPPER} for just this organisation.
+     * A stop on which the governors decide needs no second one.
      */
+    @Label(in = "en", value = "Stop {veto.contract} until {halt.until}. Reason: {halt.reason}.")
+    @Label(in = "nl", value = "Leg {veto.contract} stil tot {halt.until}. Reden: {halt.reason}.")
     public record Stop(Veto veto, Halt halt) implements Call<Void> {}
 
-    /** Takes back the word of an organisation, as {@link Stop} gives it. */
+    /** Takes back all requests of an organisation for a contract; from one of its stoppers, or the governors. */
+    @Label(in = "en", value = "End the stop of {veto.contract} by \"{veto.organisation}\".")
+    @Label(in = "nl", value = "Hef de stop van {veto.contract} door \"{veto.organisation}\" op.")
     public record Resume(Veto veto) implements Call<Void> {}
 
-    /** Whose word it is, about which contract. */
+    /** A contract, and the organisation that wants it stopped; the empty name for the governors. */
     public record Veto(
             @MaxBytes(64) String contract, @MaxBytes(64) String organisation) {}
 
@@ -157,8 +177,14 @@ public final class AccessContract extends RecordContract {
     public record Halt(
             @MaxBytes(64) String call, @MaxBytes(32) String reason, Instant until) {}
 
-    /** The word of an organisation, and who gave it. */
-    public record Word(AccountId account, Halt halt) {}
+    /** What an organisation wants stopped, and the account that said so. */
+    public record StopRequest(String organisation, AccountId account, Halt halt) {}
+
+    /** The requests about one contract. */
+    public record StopRequests(List<StopRequest> all) {}
+
+    /** The requests about a contract, those included that are not seconded or have ended. */
+    public record StopRequestsFor(@MaxBytes(64) String contract) implements Query<List<StopRequest>> {}
 
     /** Reverts with {@link Stopped} while a contract is stopped. */
     public record RequireRunning(
@@ -167,7 +193,7 @@ public final class AccessContract extends RecordContract {
     /** An organisation wants a contract to stop. */
     public record StopWanted(Veto veto, Halt halt) implements Event {}
 
-    /** An organisation has taken back its word. */
+    /** An organisation has taken back its requests. */
     public record StopEnded(Veto veto) implements Event {}
 
     /** Two organisations have stopped the contract, or this call of it. */
@@ -176,9 +202,19 @@ public final class AccessContract extends RecordContract {
     public record Stopped(@MaxBytes(32) String reason, Instant until) implements Reason {}
 
     /** The contract cannot be stopped, or not for so long. */
-    @Label(in = "en", value = "Contracts can be stopped for 30 days, except governance, access and accounts.")
-    @Label(in = "nl", value = "Contracten zijn 30 dagen stil te leggen, behalve governance, access en accounts.")
+    @Label(in = "en", value = "A stop ends within 30 days, and the contracts that govern the ledger cannot stop.")
+    @Label(in = "nl", value = "Een stop eindigt binnen 30 dagen, en bestuurscontracten kunnen niet stoppen.")
     public record CannotStop() implements Reason {}
+
+    /** An organisation has 8 requests for one contract, or all together have 128. */
+    @Label(in = "en", value = "There are too many requests to stop this contract. Take some back first.")
+    @Label(in = "nl", value = "Er zijn te veel stopverzoeken voor dit contract. Trek er eerst enkele in.")
+    public record TooManyRequests() implements Reason {}
+
+    /** The governors are the last admin of {@link #ROOT}, and keep it. */
+    @Label(in = "en", value = "The governors cannot lose the role root.")
+    @Label(in = "nl", value = "De bestuurders kunnen de rol root niet verliezen.")
+    public record LastAdmin() implements Reason {}
 
     /** An account has a role, on these terms. */
     public record Granted(Holder holder, Terms terms) implements Event {}
@@ -202,20 +238,27 @@ public final class AccessContract extends RecordContract {
     /** The key of a role's admin role. */
     public record Role(@MaxBytes(32) String name) {}
 
+    /** The key of the stops of a contract. */
+    public record Target(@MaxBytes(64) String contract) {}
+
     private final StateMap<Holder, Terms> holders = table("holders", Holder.class, Terms.class);
     private final StateMap<Role, String> admins = lookup("admins", Role.class, String.class);
-    private final StateMap<Veto, Word> vetoes = table("vetoes", Veto.class, Word.class);
+    private final StateMap<Target, StopRequests> requests = lookup("stopRequests", Target.class, StopRequests.class);
+    private final StateMap<Target, Stops> stops = lookup("stops", Target.class, Stops.class);
 
     /** Without state of its own. */
     public AccessContract() {
         super(ID.name(), VERSION);
         act(Grant.class, (grant, context) -> {
-            requireAdmin(context, grant.holder(), grant.terms().upTo());
+            // The sender's own role must last as long, or it could outlive its end through the one that it grants.
+            Instant end = grant.terms().until().orElse(Instant.MAX);
+            Instant last = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
+            requireAdmin(context, grant.holder(), grant.terms().upTo(), last);
             holders.put(context, grant.holder(), grant.terms());
             context.emit(new Granted(grant.holder(), grant.terms()));
         });
         act(Revoke.class, (revoke, context) -> {
-            requireAdmin(context, revoke.holder(), Amount.ZERO);
+            requireAdmin(context, revoke.holder(), Amount.ZERO, context.timestamp());
             remove(context, revoke.holder());
         });
         act(
@@ -223,16 +266,24 @@ public final class AccessContract extends RecordContract {
                 (renounce, context) ->
                         remove(context, new Holder(renounce.role(), context.sender(), renounce.scope())));
         act(SetAdminRole.class, (set, context) -> {
-            require(context, context.sender(), ROOT, EVERYWHERE, ANY_AMOUNT, context.timestamp());
+            require(context, context.sender(), ROOT, EVERYWHERE, ANY_AMOUNT, Instant.MAX);
             admins.put(context, new Role(set.role()), set.admin());
             context.emit(new AdminRoleSet(set.role(), set.admin()));
         });
         act(Stop.class, this::stop);
         act(Resume.class, (resume, context) -> {
             requireStopper(context, resume.veto().organisation());
-            vetoes.remove(context, resume.veto());
+            String organisation = resume.veto().organisation();
+            setRequests(
+                    context,
+                    resume.veto(),
+                    requests(context, resume.veto().contract()).stream()
+                            .filter(one -> !one.organisation().equals(organisation))
+                            .toList());
             context.emit(new StopEnded(resume.veto()));
         });
+        query(StopRequestsFor.class, (ask, state) -> requests(state, ask.contract()));
+
         query(RequireRunning.class, (ask, state) -> {
             requireRunning(state, ask);
             return null;
@@ -250,24 +301,55 @@ public final class AccessContract extends RecordContract {
     }
 
     /**
-     * For other contracts: reverts the call with {@link MissingRole} unless its sender has a role now.
+     * What {@link StateReader#stoppedFor} answers to a contract.
      *
-     * @param scope where it is needed; see {@link Holder}
-     * @param amount for which it is needed, or zero
+     * @param state that of this contract
      */
-    public static void requireRole(CallContext context, String role, String scope, Amount amount)
-            throws ContractRevert {
-        context.query(new RequireRole(context.sender(), role, scope, amount, context.timestamp()));
+    public Duration stoppedFor(StateReader state, ContractId contract, Instant now) {
+        return Duration.ofMillis(stops(state, contract.name()).millisUntil(now));
     }
 
     private void stop(Stop call, CallContext context) throws ContractRevert {
         requireStopper(context, call.veto().organisation());
+        boolean inAnothersName = context.sender().equals(GovernanceContract.ACCOUNT)
+                && !call.veto().organisation().isEmpty();
+        if (inAnothersName) { // its stoppers could take it back
+            throw new ContractRevert(
+                    new MissingRole(context.sender(), STOPPER, call.veto().organisation(), Amount.ZERO));
+        }
         if (UNSTOPPABLE.contains(call.veto().contract())
+                || !call.halt().until().isAfter(context.timestamp())
                 || call.halt().until().isAfter(context.timestamp().plus(MAX_STOP))) {
             throw new ContractRevert(new CannotStop());
         }
-        vetoes.put(context, call.veto(), new Word(context.sender(), call.halt()));
+        String organisation = call.veto().organisation();
+        List<StopRequest> all = new ArrayList<>(requests(context, call.veto().contract()));
+        all.removeIf(one -> !one.halt().until().isAfter(context.timestamp())
+                || (one.organisation().equals(organisation)
+                        && one.halt().call().equals(call.halt().call())));
+        long own = all.stream()
+                .filter(one -> one.organisation().equals(organisation))
+                .count();
+        if (all.size() == MAX_REQUESTS || own == MAX_REQUESTS_EACH) {
+            throw new ContractRevert(new TooManyRequests());
+        }
+        all.add(new StopRequest(organisation, context.sender(), call.halt()));
+        setRequests(context, call.veto(), all);
         context.emit(new StopWanted(call.veto(), call.halt()));
+    }
+
+    private List<StopRequest> requests(StateReader state, String contract) {
+        return requests.get(state, new Target(contract)).map(StopRequests::all).orElse(List.of());
+    }
+
+    private Stops stops(StateReader state, String contract) {
+        return stops.get(state, new Target(contract)).orElse(Stops.NONE);
+    }
+
+    private void setRequests(CallContext context, Veto veto, List<StopRequest> all) {
+        Target target = new Target(veto.contract());
+        requests.put(context, target, new StopRequests(all));
+        stops.update(context, target, Stops.NONE, old -> old.after(all, context.timestamp()));
     }
 
     /** A role for everywhere would let one account speak for two organisations. */
@@ -277,30 +359,31 @@ public final class AccessContract extends RecordContract {
                 && holders.get(context, new Holder(STOPPER, context.sender(), organisation))
                         .filter(terms -> terms.cover(Amount.ZERO, context.timestamp()))
                         .isPresent();
-        if (!has) {
+        if (!has && !context.sender().equals(GovernanceContract.ACCOUNT)) {
             throw new ContractRevert(new MissingRole(context.sender(), STOPPER, organisation, Amount.ZERO));
         }
     }
 
     private void requireRunning(StateReader state, RequireRunning ask) throws ContractRevert {
-        List<Word> words = vetoes.entries(state).under(ask.contract()).first(MAX_HOLDERS).stream()
-                .map(StateMap.Entry::value)
-                .filter(word -> ask.at().isBefore(word.halt().until()))
-                .filter(word ->
-                        word.halt().call().isEmpty() || word.halt().call().equals(ask.call()))
-                .toList();
-        if (words.stream().map(Word::account).distinct().count() > 1) {
-            Halt halt = words.get(0).halt();
-            throw new ContractRevert(new Stopped(halt.reason(), halt.until()));
+        for (Halt halt : stops(state, ask.contract()).halts()) {
+            if (ask.at().isBefore(halt.until()) && Stops.covers(halt, ask.call())) {
+                throw new ContractRevert(new Stopped(halt.reason(), halt.until()));
+            }
         }
     }
 
-    private void requireAdmin(CallContext context, Holder holder, Amount amount) throws ContractRevert {
-        String admin = admins.get(context, new Role(holder.role())).orElse(ROOT);
-        require(context, context.sender(), admin, holder.scope(), amount, context.timestamp());
+    /** The governors hold every admin role. */
+    private void requireAdmin(CallContext context, Holder holder, Amount amount, Instant at) throws ContractRevert {
+        if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
+            String admin = admins.get(context, new Role(holder.role())).orElse(ROOT);
+            require(context, context.sender(), admin, holder.scope(), amount, at);
+        }
     }
 
-    private void remove(CallContext context, Holder holder) {
+    private void remove(CallContext context, Holder holder) throws ContractRevert {
+        if (holder.role().equals(ROOT) && holder.account().equals(GovernanceContract.ACCOUNT)) {
+            throw new ContractRevert(new LastAdmin());
+        }
         if (holders.get(context, holder).isPresent()) {
             holders.remove(context, holder);
             context.emit(new Revoked(holder));

@@ -14,6 +14,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -166,7 +167,7 @@ public final class AccountsContract extends RecordContract {
             history.put(context, now, Keys.of(context.account(account)));
         }
         forgetRequests(context, account);
-        context.setAccount(account, next);
+        ((SystemContext) context).setAccount(account, next);
         context.emit(new KeysChanged(account));
     }
 

@@ -2,18 +2,17 @@ package org.tallystick.contract.governance;
 
 import java.util.Objects;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractId;
-import org.tallystick.model.MaxBytes;
+import org.tallystick.contract.Label;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
-/** One change in a proposal. */
-public sealed interface Change {
+/** The calls of the governance contract that change validators or parameters. They count only in a proposal. */
+public sealed interface Change extends Call<Void> {
     /** Adds a validator at the end of the list. */
-    record AddValidator(Validator validator) implements Change {
+    @Label(in = "en", value = "Add the validator {validator.name}.")
+    @Label(in = "nl", value = "Voeg de validator {validator.name} toe.")
+    record AddValidator(Validator validator) implements Change, Call<Void> {
         /** Rejects null. */
         public AddValidator {
             Objects.requireNonNull(validator, "validator");
@@ -21,7 +20,9 @@ public sealed interface Change {
     }
 
     /** Removes a validator. */
-    record RemoveValidator(PublicKey key) implements Change {
+    @Label(in = "en", value = "Remove the validator with the key {key}.")
+    @Label(in = "nl", value = "Verwijder de validator met de sleutel {key}.")
+    record RemoveValidator(PublicKey key) implements Change, Call<Void> {
         /** Rejects null. */
         public RemoveValidator {
             Objects.requireNonNull(key, "key");
@@ -34,7 +35,9 @@ public sealed interface Change {
      * @param key the voting key of the old validator
      * @param by the new validator; must have another voting key
      */
-    record ReplaceValidator(PublicKey key, Validator by) implements Change {
+    @Label(in = "en", value = "Replace the validator with the key {key} by {by.name}.")
+    @Label(in = "nl", value = "Vervang de validator met de sleutel {key} door {by.name}.")
+    record ReplaceValidator(PublicKey key, Validator by) implements Change, Call<Void> {
         /** Rejects null and an unchanged voting key. */
         public ReplaceValidator {
             Objects.requireNonNull(key, "key");
@@ -46,32 +49,12 @@ public sealed interface Change {
     }
 
     /** Replaces the parameters. */
-    record SetParameters(Parameters parameters) implements Change {
+    @Label(in = "en", value = "Change the ledger's parameters.")
+    @Label(in = "nl", value = "Wijzig de parameters van het grootboek.")
+    record SetParameters(Parameters parameters) implements Change, Call<Void> {
         /** Rejects null. */
         public SetParameters {
             Objects.requireNonNull(parameters, "parameters");
-        }
-    }
-
-    /**
-     * Makes a call of another contract with the governors as its sender: {@link GovernanceContract#ACCOUNT}.
-     *
-     * @param contract its id; not {@code governance}
-     * @param call as the contract encodes it
-     */
-    record CallContract(
-            @MaxBytes(64) String contract, @MaxBytes(768) Bytes call) implements Change {
-        /** Rejects null and a call of the governance contract. */
-        public CallContract {
-            Objects.requireNonNull(call, "call");
-            if (new ContractId(contract).equals(GovernanceContract.ID)) {
-                throw new IllegalArgumentException("governors cannot decide on a call of their own contract");
-            }
-        }
-
-        /** A call of a contract that is written with records. */
-        public static CallContract of(ContractRecords contract, Call<?> call) {
-            return new CallContract(contract.id().name(), contract.encode(call));
         }
     }
 }

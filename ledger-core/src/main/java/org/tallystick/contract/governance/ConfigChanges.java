@@ -3,7 +3,6 @@ package org.tallystick.contract.governance;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.contract.governance.Change.AddValidator;
-import org.tallystick.contract.governance.Change.CallContract;
 import org.tallystick.contract.governance.Change.RemoveValidator;
 import org.tallystick.contract.governance.Change.ReplaceValidator;
 import org.tallystick.contract.governance.Change.SetParameters;
@@ -16,18 +15,16 @@ import org.tallystick.model.ValidatorSet;
 
 /** Applies changes to a configuration. */
 public final class ConfigChanges {
-    /** The most changes in one proposal. */
-    public static final int MAX = 64;
 
     private ConfigChanges() {}
 
     /**
-     * The configuration of the next epoch, or the same one when there are calls only.
+     * The configuration of the next epoch, or the same one without changes.
      *
      * @throws IllegalArgumentException when the changes do not fit the configuration, with the reason
      */
     public static LedgerConfig apply(LedgerConfig config, List<Change> changes) {
-        if (changes.stream().allMatch(change -> change instanceof CallContract)) {
+        if (changes.isEmpty()) {
             return config;
         }
         List<Validator> validators = new ArrayList<>(config.validators().validators());
@@ -49,7 +46,7 @@ public final class ConfigChanges {
         }
         if (parameters.protocol() != config.parameters().protocol()) {
             throw new IllegalArgumentException(
-                    "the protocol of a ledger stays " + config.parameters().protocol());
+                    "the protocol stays " + config.parameters().protocol() + "; a Release raises it");
         }
         Governance.requireRoom(parameters);
         return new LedgerConfig(new ValidatorSet(config.epoch() + 1, validators), parameters);
@@ -65,7 +62,7 @@ public final class ConfigChanges {
     }
 
     /** The validators that changes name as coming, whether they are there already or not. */
-    static List<Validator> brought(List<Change> changes) {
+    public static List<Validator> brought(List<Change> changes) {
         List<Validator> coming = new ArrayList<>();
         for (Change change : changes) {
             if (change instanceof AddValidator add) {

@@ -2,11 +2,12 @@ package org.tallystick.contract.governance;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.contract.Call;
@@ -18,23 +19,28 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
+import org.tallystick.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
 
 /**
- * The built-in contract through which governors change validators and parameters, and make calls of other contracts. A
- * governor proposes, others approve, and each new validator proves that it has caught up. A change of validators or
- * parameters is then scheduled for a height a few empty blocks later; until then nothing else can be decided. A proposal with
- * calls waits for {@link Execute}.
+ * The built-in contract through which governors make calls together: of any contract, or a {@link Change} of this one.
+ *
+ * <p>A governor proposes, others approve, and each new validator proves that it has caught up. The last of these steps runs the
+ * calls; if it is too early or one reverts, the proposal waits for {@link Execute}. A change of validators or parameters ends
+ * the epoch with the next block, and nothing else is decided until then.
  */
 public final class GovernanceContract extends RecordContract {
     /** The name under which a genesis lists it. */
@@ -45,9 +51,6 @@ public final class GovernanceContract extends RecordContract {
 
     /** The version of this behaviour. */
     public static final int VERSION = 1;
-
-    /** The most blocks ahead that a change is scheduled, as the blocks up to it are empty. */
-    public static final int MAX_LEAD = 16;
 
     /** For how long at most a proposal stays open. */
     public static final Duration MAX_OPEN = Duration.ofDays(90);
@@ -69,11 +72,17 @@ public final class GovernanceContract extends RecordContract {
     /** States that a new validator has caught up; any account may send it. */
     public record Ready(Readiness readiness) implements Call<Void> {}
 
-    /**
-     * Carries out a proposal that meets all conditions; any account may send it. Needed when the proposal has calls, which run
-     * in this order and take effect all or none, or when it was too far ahead at the last approval.
-     */
+    /** Runs the calls of an approved proposal that was too early or reverted; any account may send it. */
     public record Execute(AccountId proposer, Hash proposal) implements Call<Void> {}
+
+    /** Gives a governor's seat to another account; only in a proposal. The seat's recovery key stays that of the genesis. */
+    @Label(in = "en", value = "Replace the governor {governor} by {name}.")
+    @Label(in = "nl", value = "Vervang de bestuurder {governor} door {name}.")
+    public record ReplaceGovernor(
+            AccountId governor, @MaxBytes(64) String name, AccountId by) implements Call<Void> {}
+
+    /** For a keeper: the proposals that wait only for {@link Execute}, in a block of this time and height. */
+    public record Due(Instant now, long height) implements Query<List<Execute>> {}
 
     /** The governors, the last change and the open proposals. */
     public record Status() implements Query<GovernanceStatus> {}
@@ -92,6 +101,17 @@ public final class GovernanceContract extends RecordContract {
 
     /** The calls of a proposal have taken effect. */
     public record Executed(Hash proposal) implements Event {}
+
+    /** A proposal is approved, but a contract reverted one of its calls; {@link Execute} tries again. */
+    public record Postponed(
+            Hash proposal,
+            @MaxBytes(64) String contract,
+            @MaxBytes(64) String code) implements Event {}
+
+    /** The call counts only as part of a proposal. */
+    @Label(in = "en", value = "The governors must decide on this together.")
+    @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
+    public record NeedsProposal() implements Reason {}
 
     /** The sender is none of the governors. */
     @Label(in = "en", value = "Only governors can do this.")
@@ -112,11 +132,6 @@ public final class GovernanceContract extends RecordContract {
     @Label(in = "en", value = "The changes do not fit what is in force, or the consensus engine.")
     @Label(in = "nl", value = "De wijzigingen passen niet bij wat nu geldt, of niet bij het consensusprotocol.")
     public record ImpossibleChange() implements Reason {}
-
-    /** The ledger lists no contract that a proposal calls. */
-    @Label(in = "en", value = "The ledger has no contract {contract}.")
-    @Label(in = "nl", value = "Het grootboek heeft geen contract {contract}.")
-    public record UnknownContract(@MaxBytes(64) String contract) implements Reason {}
 
     /** A change has been scheduled and not yet taken effect. */
     @Label(in = "en", value = "Another change takes effect after block {boundary}.")
@@ -150,6 +165,7 @@ public final class GovernanceContract extends RecordContract {
     final StateValue<ScheduledChange> scheduled = value("scheduled", ScheduledChange.class);
     final StateMap<AccountId, OpenProposal> proposals = lookup("proposals", AccountId.class, OpenProposal.class);
     private final StateMap<Candidate, Instant> readyUntil = lookup("readyUntil", Candidate.class, Instant.class);
+    final StateValue<LedgerConfig> decided = value("decided", LedgerConfig.class);
     private final Consumer<LedgerConfig> requirement;
 
     /** For a ledger whose engine runs with any validators and parameters. */
@@ -174,7 +190,51 @@ public final class GovernanceContract extends RecordContract {
         });
         act(Ready.class, this::ready);
         act(Execute.class, this::execute);
+        act(Change.AddValidator.class, this::change);
+        act(Change.RemoveValidator.class, this::change);
+        act(Change.ReplaceValidator.class, this::change);
+        act(Change.SetParameters.class, this::change);
+        act(ReplaceGovernor.class, this::replaceGovernor);
+        query(
+                Due.class,
+                (due, state) -> GovernanceState.proposals(state).stream()
+                        .filter(open -> isDecided(open, state, due.height(), due.now()))
+                        .map(open -> new Execute(open.proposer(), open.id()))
+                        .toList());
         query(Status.class, (status, state) -> GovernanceState.status(state));
+    }
+
+    private static void requireProposal(CallContext context) throws ContractRevert {
+        if (!context.sender().equals(ACCOUNT)) {
+            throw new ContractRevert(new NeedsProposal());
+        }
+    }
+
+    /** All changes of one proposal lead to the same next epoch. */
+    private void change(Change change, CallContext context) throws ContractRevert {
+        requireProposal(context);
+        long epoch = GovernanceState.inForce(context, context.height()).epoch() + 1;
+        LedgerConfig next = outcome(decided.get(context).orElseThrow(), () -> List.of(change));
+        decided.set(
+                context,
+                new LedgerConfig(new ValidatorSet(epoch, next.validators().validators()), next.parameters()));
+    }
+
+    private void replaceGovernor(ReplaceGovernor call, CallContext context) throws ContractRevert {
+        requireProposal(context);
+        Governance now = GovernanceState.governance(context);
+        Governor old = now.find(call.governor()).orElseThrow(() -> new ContractRevert(new ImpossibleChange()));
+        if (call.name().isEmpty()
+                || call.by().equals(ACCOUNT)
+                || now.find(call.by()).isPresent()) {
+            throw new ContractRevert(new ImpossibleChange());
+        }
+        drop(context, old.account());
+        List<Governor> next = now.governors().stream()
+                .map(one -> one.equals(old) ? new Governor(call.name(), call.by(), old.recoveryKey()) : one)
+                .sorted(Comparator.comparing(Governor::account))
+                .toList();
+        governors.set(context, new Governance(next, now.threshold(), now.recoveryThreshold()));
     }
 
     /** Nothing can be decided between a decision and its boundary. */
@@ -199,7 +259,7 @@ public final class GovernanceContract extends RecordContract {
         if (proposal.validUntil().isAfter(context.timestamp().plus(MAX_OPEN))) {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
-        outcome(proposal, context);
+        outcome(GovernanceState.inForce(context, context.height()), proposal::changes);
         drop(context, context.sender());
         OpenProposal open = new OpenProposal(context.transactionId(), proposal, List.of(context.sender()));
         proposals.put(context, context.sender(), open);
@@ -246,8 +306,7 @@ public final class GovernanceContract extends RecordContract {
         readyUntil.put(context, candidate, readiness.validUntil());
         context.emit(new CaughtUp(readiness.key()));
         for (OpenProposal open : GovernanceState.proposals(context)) {
-            if (calls(open).isEmpty() && isAlive(open.proposal(), context) && isDecided(open, context)) {
-                execute(open, context);
+            if (candidates(open).contains(candidate) && executeIfDecided(open, context)) {
                 return; // one change at a time
             }
         }
@@ -273,10 +332,9 @@ public final class GovernanceContract extends RecordContract {
         return proposal.isAlive(epoch, context.timestamp());
     }
 
-    private LedgerConfig outcome(Proposal proposal, CallContext context) throws ContractRevert {
+    private LedgerConfig outcome(LedgerConfig from, Supplier<List<Change>> changes) throws ContractRevert {
         try {
-            LedgerConfig next =
-                    ConfigChanges.apply(GovernanceState.inForce(context, context.height()), proposal.changes());
+            LedgerConfig next = ConfigChanges.apply(from, changes.get());
             requirement.accept(next);
             return next;
         } catch (IllegalArgumentException e) {
@@ -284,34 +342,35 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    /** Calls have an {@link Execute} of their own: if one reverts, the approval that came last stays. */
-    private void executeIfDecided(OpenProposal open, CallContext context) throws ContractRevert {
-        if (calls(open).isEmpty() && isDecided(open, context)) {
+    /** Returns whether the calls have run. If one reverts, the approval that came last stays. */
+    private boolean executeIfDecided(OpenProposal open, CallContext context) {
+        if (!isDecided(open, context, context.height(), context.timestamp())) {
+            return false;
+        }
+        try {
             execute(open, context);
+            return true;
+        } catch (ContractRevert e) {
+            context.emit(new Postponed(open.id(), e.contract().orElse(ID).name(), e.code()));
+            return false;
         }
     }
 
-    /** Whether a proposal that is alive can be scheduled. */
-    private boolean isDecided(OpenProposal open, CallContext context) throws ContractRevert {
-        long latest = calls(open).isEmpty() ? context.height() + MAX_LEAD : context.height();
-        if (!open.isApproved(GovernanceState.governance(context))
-                || open.proposal().atHeight() > latest) {
-            return false;
-        }
-        LedgerConfig now = GovernanceState.inForce(context, context.height());
-        for (Validator newcomer : ConfigChanges.newcomers(now, outcome(open.proposal(), context))) {
-            Optional<Instant> until = readyUntil.get(context, Candidate.of(newcomer));
-            if (until.isEmpty() || until.get().isBefore(context.timestamp())) {
-                return false;
-            }
-        }
-        return true;
+    private boolean isDecided(OpenProposal open, StateReader state, long height, Instant time) {
+        Proposal proposal = open.proposal();
+        LedgerConfig now = GovernanceState.inForce(state, height);
+        return proposal.isAlive(now.epoch(), time)
+                && proposal.atHeight() <= height
+                && open.isApproved(GovernanceState.governance(state))
+                && ConfigChanges.newcomers(now, ConfigChanges.apply(now, proposal.changes())).stream()
+                        .map(newcomer -> readyUntil.get(state, Candidate.of(newcomer)))
+                        .allMatch(until -> until.isPresent() && !until.get().isBefore(time));
     }
 
     private void execute(Execute call, CallContext context) throws ContractRevert {
         requireNothingUnderWay(context);
         OpenProposal open = open(call.proposer(), call.proposal(), context);
-        if (!isDecided(open, context)) {
+        if (!isDecided(open, context, context.height(), context.timestamp())) {
             throw new ContractRevert(new NotDecided(open.approvals().size()));
         }
         execute(open, context);
@@ -319,30 +378,15 @@ public final class GovernanceContract extends RecordContract {
 
     private void execute(OpenProposal open, CallContext context) throws ContractRevert {
         LedgerConfig now = GovernanceState.inForce(context, context.height());
-        LedgerConfig next = outcome(open.proposal(), context);
+        ((SystemContext) context).callAll(open.proposal().calls());
         drop(context, open.proposer());
-        for (Change.CallContract call : calls(open)) {
-            if (!context.call(new ContractId(call.contract()), call.call())) {
-                throw new ContractRevert(new UnknownContract(call.contract()));
-            }
+        context.emit(new Executed(open.id()));
+        LedgerConfig next = decided.get(context).orElseThrow();
+        if (next.epoch() != now.epoch()) {
+            before.set(context, now);
+            scheduled.set(context, new ScheduledChange(context.height() + 1, next));
+            context.emit(new Scheduled(context.height() + 1, ConfigCodec.hash(next)));
         }
-        if (!calls(open).isEmpty()) {
-            context.emit(new Executed(open.id()));
-        }
-        if (next.epoch() == now.epoch()) {
-            return;
-        }
-        long boundary = Math.max(open.proposal().atHeight(), context.height() + 1);
-        ScheduledChange change = new ScheduledChange(boundary, next);
-        before.set(context, now);
-        scheduled.set(context, change);
-        context.emit(new Scheduled(boundary, ConfigCodec.hash(change.config())));
-    }
-
-    private static List<Change.CallContract> calls(OpenProposal open) {
-        return open.proposal().changes().stream()
-                .flatMap(change -> change instanceof Change.CallContract call ? Stream.of(call) : Stream.empty())
-                .toList();
     }
 
     /** Forgets a governor's proposal and the readiness of those whom no other governor would bring. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.StateReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
@@ -25,15 +27,30 @@ public final class GovernanceState {
         Map<Bytes, Bytes> state = new TreeMap<>();
         state.put(TABLES.governors.stateKey(), TABLES.governors.encode(governance));
         state.put(TABLES.before.stateKey(), TABLES.before.encode(config));
+        state.put(TABLES.decided.stateKey(), TABLES.decided.encode(config));
         return state;
     }
 
-    /** What a recovery changes in the state. */
+    /** What a recovery or a new protocol changes in the state. */
     public static Map<Bytes, Bytes> of(LedgerConfig before, ScheduledChange change) {
         Map<Bytes, Bytes> state = new TreeMap<>();
         state.put(TABLES.before.stateKey(), TABLES.before.encode(before));
+        state.put(TABLES.decided.stateKey(), TABLES.decided.encode(change.config()));
         state.put(SCHEDULED, TABLES.scheduled.encode(change));
         return state;
+    }
+
+    static Call<?> decode(Bytes call) {
+        try {
+            return TABLES.records().call(call);
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** The configuration that was decided last; empty for a ledger without governors. */
+    public static Optional<LedgerConfig> decided(StateReader state) {
+        return TABLES.decided.get(state);
     }
 
     /** The governors. */

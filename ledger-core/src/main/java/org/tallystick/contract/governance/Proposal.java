@@ -1,20 +1,23 @@
 package org.tallystick.contract.governance;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.Published;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * A governor's proposal of changes and calls.
+ * Calls that the governors make together, all or none, with {@link GovernanceContract#ACCOUNT} as their sender.
  *
- * @param epoch the epoch that it would end; in any other it is void
- * @param atHeight the height of the last block of that epoch, or 0 for the earliest possible; where that height has
- *     passed when everything is together, the earliest possible as well
- * @param validUntil until when it can be decided, by the clock of blocks
- * @param changes one after another, 1 to {@link ConfigChanges#MAX}
+ * @param epoch in which it can be decided; in any other it is void
+ * @param atHeight the first block in which the calls may run; 0 for any
+ * @param validUntil until when the calls may run, by the clock of blocks
+ * @param calls in order: 1 to {@link #MAX_CALLS}, with at most 32 KiB together
  * @param reason for people, at most {@link #MAX_REASON} bytes of UTF-8
  * @param evidence ids of kept proofs that speak for it, at most {@link #MAX_EVIDENCE}
  */
@@ -22,9 +25,12 @@ public record Proposal(
         long epoch,
         long atHeight,
         Instant validUntil,
-        @MaxItems(64) List<Change> changes,
-        @MaxBytes(1024) String reason,
+        @MaxItems(32) List<EncodedCall> calls,
+        @Published @MaxBytes(1024) String reason,
         @MaxItems(16) List<Hash> evidence) {
+    /** The most calls. */
+    public static final int MAX_CALLS = 32;
+
     /** The most bytes in the reason. */
     public static final int MAX_REASON = 1024;
 
@@ -33,21 +39,39 @@ public record Proposal(
 
     /** Checks the bounds and copies the lists. */
     public Proposal {
-        changes = List.copyOf(changes);
+        calls = List.copyOf(calls);
         evidence = List.copyOf(evidence);
         if (epoch < 0 || atHeight < 0) {
             throw new IllegalArgumentException("epoch and height of a proposal are not negative");
         }
-        if (changes.isEmpty() || changes.size() > ConfigChanges.MAX || evidence.size() > MAX_EVIDENCE) {
-            throw new IllegalArgumentException("a proposal has 1 to 64 changes and cites at most 16 proofs");
+        if (calls.isEmpty() || calls.size() > MAX_CALLS || evidence.size() > MAX_EVIDENCE) {
+            throw new IllegalArgumentException("a proposal has 1 to 32 calls and cites at most 16 proofs");
+        }
+        if (calls.stream().mapToInt(one -> one.call().size()).sum() > 32 << 10) {
+            throw new IllegalArgumentException("the calls of a proposal have at most 32 KiB together");
         }
         if (Bytes.utf8(reason).size() > MAX_REASON) {
             throw new IllegalArgumentException("a reason has at most 1024 bytes");
         }
     }
 
+    /** A proposal to be carried out as soon as possible. */
+    public static Proposal of(long epoch, Instant validUntil, List<EncodedCall> calls) {
+        return new Proposal(epoch, 0, validUntil, calls, "", List.of());
+    }
+
+    /** The same, not to be carried out below a height. */
+    public Proposal from(long height) {
+        return new Proposal(epoch, height, validUntil, calls, reason, evidence);
+    }
+
+    /** The same with a reason, which every member can read for good. */
+    public Proposal because(String text) {
+        return new Proposal(epoch, atHeight, validUntil, calls, text, evidence);
+    }
+
     /**
-     * Whether it counts still: its epoch is the present one, and its time is not over.
+     * Whether it still counts: its epoch is the present one, and its time is not over.
      *
      * @param now the epoch in force
      * @param timestamp of the block in which it is asked
@@ -56,8 +80,23 @@ public record Proposal(
         return epoch == now && !timestamp.isAfter(validUntil);
     }
 
-    /** A proposal to be carried out as soon as possible. */
-    public static Proposal of(long epoch, Instant validUntil, Change... changes) {
-        return new Proposal(epoch, 0, validUntil, List.of(changes), "", List.of());
+    /**
+     * The calls that change validators or parameters.
+     *
+     * @throws IllegalArgumentException when a call of the governance contract is malformed, or not one for proposals
+     */
+    public List<Change> changes() {
+        List<Change> changes = new ArrayList<>();
+        for (EncodedCall one : calls) {
+            if (one.contract().equals(GovernanceContract.ID.name())) {
+                Call<?> call = GovernanceState.decode(one.call());
+                if (call instanceof Change change) {
+                    changes.add(change);
+                } else if (!(call instanceof GovernanceContract.ReplaceGovernor)) {
+                    throw new IllegalArgumentException("a proposal cannot propose, approve or execute another");
+                }
+            }
+        }
+        return changes;
     }
 }

@@ -12,7 +12,7 @@ import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.model.BlockHeader;
@@ -33,7 +33,7 @@ import org.tallystick.model.ValidatorSet;
  */
 public record BlockBuilder(
         Hash chainId,
-        ContractRegistry contracts,
+        CarriedContracts contracts,
         Mempool mempool,
         BiConsumer<Hash, String> leaveOut,
         NodeId self,
@@ -58,11 +58,11 @@ public record BlockBuilder(
     public Optional<BlockState> build(BlockState parent, long now, Bytes engineFields, boolean evenIfEmpty) {
         LedgerConfig config = parent.outlook().config();
         Optional<PublicKey> proposer = proposer(config.validators());
-        if (proposer.isEmpty()) {
+        if (proposer.isEmpty() || contracts.missingAfter(parent).isPresent()) {
             return Optional.empty();
         }
         long timestamp = Math.max(now, parent.header().timestamp() + 1);
-        Execution execution = new Execution(contracts, parent, timestamp);
+        Execution execution = new Execution(contracts.executing(parent), parent, timestamp);
         List<EncodedTransaction> picked = pick(
                 execution,
                 config.parameters(),
@@ -99,8 +99,13 @@ public record BlockBuilder(
 
     /** Executes some transactions only to exclude those that fail with an Error on this node; for a short time. */
     public void tryOut(BlockState parent, long now, List<List<EncodedTransaction>> lanes) {
-        Execution execution =
-                new Execution(contracts, parent, Math.max(now, parent.header().timestamp() + 1));
+        if (contracts.missingAfter(parent).isPresent()) {
+            return;
+        }
+        Execution execution = new Execution(
+                contracts.executing(parent),
+                parent,
+                Math.max(now, parent.header().timestamp() + 1));
         pick(execution, parent.outlook().config().parameters(), MAX_TRIAL_MS, lanes);
     }
 

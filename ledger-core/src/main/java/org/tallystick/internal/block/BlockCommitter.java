@@ -1,16 +1,19 @@
 package org.tallystick.internal.block;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
@@ -18,6 +21,8 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
 import org.tallystick.internal.mempool.TransactionAdmission;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
@@ -81,10 +86,10 @@ public final class BlockCommitter {
                                 passed.id(),
                                 "its sequence number was used in blocks that this node has skipped; a node that keeps"
                                         + " them can tell whether by this transaction")));
-        mempool.dropExpired(head.header().timestamp())
-                .forEach(dropped -> submissions.drop(dropped.transaction().id(), dropped.reason()));
+        mempool.dropExpired(head.header().timestamp()).forEach(this::drop);
         mempool.dropUnfit(intake::stillFits) // epochs may have ended meanwhile
-                .forEach(dropped -> submissions.drop(dropped.transaction().id(), dropped.reason()));
+                .forEach(this::drop);
+        mempool.dropForeign(account -> true, head).forEach(this::drop);
         tree.prune(head).forEach(given -> intake.takeBack(given.transactions()));
         intake.tellWork();
         engine.accept(new Event.Finalized(head.header(), head.hash(), snapshot.certificate(), head.outlook()));
@@ -116,22 +121,13 @@ public final class BlockCommitter {
                 .flatMap(block -> block.transactions().stream())
                 .toList();
         BlockHeader last = step.last().header();
-        mempool.becameFinal(included, last.timestamp())
-                .forEach(dropped -> submissions.drop(dropped.transaction().id(), dropped.reason()));
+        mempool.becameFinal(included, last.timestamp()).forEach(this::drop);
         intake.becameFinal(included.size());
         step.blocks().forEach(block -> block.receipts().forEach(submissions::complete));
         tree.prune(step.last()).forEach(given -> intake.takeBack(given.transactions()));
-        Set<AccountId> changed = step.blocks().stream()
-                .flatMap(block -> block.changes().keySet().stream())
-                .flatMap(key -> StateKeys.accountOf(key.key().space(), key.key().key()).stream())
-                .collect(Collectors.toSet());
-        if (!changed.isEmpty()) {
-            mempool.dropForeign(changed, step.last(), last.timestamp())
-                    .forEach(dropped -> submissions.drop(dropped.transaction().id(), dropped.reason()));
-        }
+        dropForeign(step);
         if (!last.configHash().equals(last.nextConfigHash())) { // an epoch has ended
-            mempool.dropUnfit(intake::stillFits)
-                    .forEach(dropped -> submissions.drop(dropped.transaction().id(), dropped.reason()));
+            mempool.dropUnfit(intake::stillFits).forEach(this::drop);
         }
         intake.tellWork(); // first, or the engine would ask for a block of what is final
         engine.accept(new Event.Finalized(
@@ -140,5 +136,27 @@ public final class BlockCommitter {
                 step.certificate(),
                 step.last().outlook()));
         listeners.forEach(listener -> listener.accept(step));
+    }
+
+    /** Looks again at the senders whose keys have changed, and at all when one may have lost its right to write. */
+    private void dropForeign(Step step) {
+        Set<AccountId> changed = new HashSet<>();
+        boolean all = false;
+        for (BlockState block : step.blocks()) {
+            for (Map.Entry<HashedKey, Optional<Bytes>> change : block.changes().entrySet()) {
+                StateKey key = change.getKey().key();
+                StateKeys.accountOf(key.space(), key.key()).ifPresent(changed::add);
+                all |= key.space().equals(GovernanceContract.ID.name())
+                        || (change.getValue().isEmpty() && key.space().equals(MembersContract.ID.name()));
+            }
+        }
+        if (all || !changed.isEmpty()) {
+            mempool.dropForeign(all ? account -> true : changed::contains, step.last())
+                    .forEach(this::drop);
+        }
+    }
+
+    private void drop(Mempool.Dropped dropped) {
+        submissions.drop(dropped.transaction().id(), dropped.reason());
     }
 }

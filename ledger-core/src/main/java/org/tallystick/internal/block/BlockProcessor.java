@@ -92,6 +92,7 @@ public final class BlockProcessor {
     /** Makes a block; the result goes to {@code done} on the ledger thread. */
     public void build(Effect.Build wanted, Consumer<Event.Built> done) {
         onLedgerThread(() -> {
+            tree.find(wanted.parent()).filter(parent -> parent.height() == 0).ifPresent(this::requireVersions);
             Optional<BlockState> built = tree.find(wanted.parent())
                     .flatMap(
                             parent -> builder.build(parent, clock.host(), wanted.engineFields(), wanted.evenIfEmpty()));
@@ -133,7 +134,19 @@ public final class BlockProcessor {
      * nothing must be being written.
      */
     void checkBeside(ProposedBlock block, Consumer<CheckResult> done) {
-        check(block, judged, ledgerThread::executeBeside, done);
+        Optional<BlockState> parent = tree.find(block.header().parent());
+        if (parent.flatMap(checks.contracts()::missingAfter).isPresent()) {
+            onLedgerThread(() -> requireVersions(parent.get())); // once what is being written is stored
+        } else {
+            check(block, judged, ledgerThread::executeBeside, done);
+        }
+    }
+
+    /** Stops the node if it cannot execute what follows a final block. */
+    public void requireVersions(BlockState block) {
+        checks.contracts()
+                .missingAfter(block)
+                .ifPresent(missing -> lifeCycle.fail(new Failure.VersionMissing(missing)));
     }
 
     private void check(ProposedBlock block, boolean certified, Executor turn, Consumer<CheckResult> done) {
@@ -144,7 +157,10 @@ public final class BlockProcessor {
                 return;
             }
             Optional<BlockState> parent = tree.find(block.header().parent());
-            if (parent.isEmpty()) {
+            // A parent that asks for a version which is missing here may yet be discarded; the node stops once it is
+            // final.
+            if (parent.isEmpty()
+                    || checks.contracts().missingAfter(parent.get()).isPresent()) {
                 done.accept(new CheckResult.UnknownParent());
                 return;
             }

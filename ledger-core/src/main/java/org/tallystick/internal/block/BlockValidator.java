@@ -12,7 +12,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.model.BlockHeader;
@@ -24,7 +24,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  * The rules for a block, in two steps, so that the signatures of its transactions can be checked beside the thread that
  * executes. Stateless, safe for use by several threads.
  */
-public record BlockValidator(Hash chainId, ContractRegistry contracts, TransactionValidator transactionChecks) {
+public record BlockValidator(Hash chainId, CarriedContracts contracts, TransactionValidator transactionChecks) {
     /** The most bytes that a block's frame adds to its transactions. */
     private static final int FRAME_PER_TRANSACTION = 4;
 
@@ -151,7 +151,7 @@ public record BlockValidator(Hash chainId, ContractRegistry contracts, Transacti
         if (!parent.history().root().equals(header.historyRoot())) {
             return new Verdict.Bad("the history root is not that of the parent's chain");
         }
-        Execution execution = new Execution(contracts, parent, header.timestamp());
+        Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp());
         for (EncodedTransaction transaction : transactions) {
             Optional<AccountValidator.Violation> violation = execution.add(transaction);
             if (violation.isPresent() && violation.get() instanceof AccountValidator.Violation.ContractError error) {

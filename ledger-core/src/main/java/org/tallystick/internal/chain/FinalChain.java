@@ -18,6 +18,9 @@ import org.tallystick.codec.EncodedReceipts;
 import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
@@ -152,7 +155,10 @@ public final class FinalChain {
             throw new MalformedException(
                     "the state's validators and parameters are not those that block " + height + " announces");
         }
-        return new BlockState(header, HeaderCodec.hash(header), tree, history, state, outlook, hashes::at);
+        Versions versions = genesis.lists(RegistryContract.ID)
+                ? RegistryState.versions(state.of(RegistryContract.ID))
+                : Versions.NONE;
+        return new BlockState(header, HeaderCodec.hash(header), tree, history, state, outlook, versions, hashes::at);
     }
 
     /**

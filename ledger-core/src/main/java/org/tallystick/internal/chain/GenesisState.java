@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.BlockCodec;
 import org.tallystick.codec.ConfigCodec;
@@ -12,13 +13,15 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.ReceiptCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.token.TokenContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -34,17 +37,21 @@ import org.tallystick.model.SignatureScheme;
 
 /** The genesis block and the first state, which follow from the genesis alone. */
 public final class GenesisState {
-    private static final Map<ContractId, Bytes> BUILT_IN = Map.of(
-            AccessContract.ID, schema(new AccessContract()),
-            AccountsContract.ID, schema(new AccountsContract()),
-            TokenContract.ID, schema(new TokenContract()),
-            GovernanceContract.ID, schema(new GovernanceContract()));
+    private static final List<RecordContract> BUILT_IN = BuiltInContracts.with(new GovernanceContract());
+    private static final Map<ContractId, Bytes> SCHEMAS =
+            new ConcurrentHashMap<>(); // of those, once a genesis lists them
 
     private GenesisState() {}
 
     /** The schema of a listed contract; empty for one without records. */
     public static Bytes schema(ContractRef listed) {
-        return listed.schema().size() > 0 ? listed.schema() : BUILT_IN.getOrDefault(listed.id(), Bytes.EMPTY);
+        return listed.schema().size() > 0
+                ? listed.schema()
+                : BUILT_IN.stream()
+                        .filter(contract -> contract.id().equals(listed.id()))
+                        .map(contract -> SCHEMAS.computeIfAbsent(listed.id(), id -> schema(contract)))
+                        .findFirst()
+                        .orElse(Bytes.EMPTY);
     }
 
     /** Without labels: a later version of the library may word them otherwise, and the first state must stay the same. */
@@ -68,13 +75,19 @@ public final class GenesisState {
             }
         });
         genesis.governance()
-                .ifPresent(governance -> GovernanceState.of(governance, genesis.config())
-                        .forEach((key, value) -> changes.put(governanceKey(key), Optional.of(value))));
+                .ifPresent(governance ->
+                        put(changes, GovernanceContract.ID, GovernanceState.of(governance, genesis.config())));
+        if (genesis.lists(RegistryContract.ID)) {
+            put(changes, RegistryContract.ID, RegistryState.of(genesis));
+        }
+        if (genesis.lists(MembersContract.ID)) {
+            put(changes, MembersContract.ID, MembersState.of(genesis));
+        }
         return changes;
     }
 
-    private static HashedKey governanceKey(Bytes key) {
-        return HashedKey.of(StateKey.of(GovernanceContract.ID, key));
+    static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {
+        values.forEach((key, value) -> changes.put(HashedKey.of(StateKey.of(contract, key)), Optional.of(value)));
     }
 
     public static BlockHeader header(Genesis genesis) {

@@ -17,7 +17,8 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.crypto.MerkleProofs;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -38,11 +39,11 @@ public final class ProofMaker {
     private static final long NONE = -1;
 
     private final ChainView view;
-    private final ContractRegistry contracts;
+    private final ContractSet contracts;
     private final ChainReader reader;
     private final HistoryTree history;
 
-    private ProofMaker(ChainView view, ContractRegistry contracts) {
+    private ProofMaker(ChainView view, ContractSet contracts) {
         this.view = view;
         this.contracts = contracts;
         this.reader = new ChainReader(view.snapshot());
@@ -50,13 +51,13 @@ public final class ProofMaker {
     }
 
     /** With the contracts that can be asked. */
-    public static ProofResult make(FinalChain chain, ContractRegistry contracts, ProofRequest request) {
+    public static ProofResult make(FinalChain chain, CarriedContracts contracts, ProofRequest request) {
         try (ChainView view = chain.view()) {
-            return make(view, contracts, request);
+            return make(view, contracts.reading(view.head()), request);
         }
     }
 
-    public static ProofResult make(ChainView view, ContractRegistry contracts, ProofRequest request) {
+    public static ProofResult make(ChainView view, ContractSet contracts, ProofRequest request) {
         return new ProofMaker(view, contracts).make(request);
     }
 
@@ -145,7 +146,7 @@ public final class ProofMaker {
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {
-            throw ContractRegistry.failedQuery(contract.id(), e);
+            throw ContractSet.failedQuery(contract.id(), e);
         }
         return keys;
     }

@@ -12,15 +12,16 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.ScheduledChange;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -80,11 +81,18 @@ public final class RecoveryBlock {
         }
         try {
             requirement.accept(statement.config());
+            if (genesis.lists(MembersContract.ID)) {
+                MembersState.requireQuorum(
+                        head.of(MembersContract.ID), statement.config().validators());
+            }
+        } catch (ContractRevert e) {
+            return Optional.of(
+                    "too few of its validators have admitted nodes; name fewer, and add the others afterwards");
         } catch (IllegalArgumentException e) {
             return Optional.of("the engine does not support its configuration: " + e.getMessage());
         }
-        boolean good = certificate.isGood(
-                head.header().chainId(), GovernanceState.governance(EpochConfigResolver.reader(head)), verifier);
+        boolean good =
+                certificate.isGood(head.header().chainId(), genesis.governance().get(), verifier);
         return good ? Optional.empty() : Optional.of("too few governors have signed it, or another key has");
     }
 
@@ -92,8 +100,10 @@ public final class RecoveryBlock {
     public static BlockState on(BlockState parent, RecoveryStatement statement) {
         ScheduledChange change = new ScheduledChange(parent.height() + 1, statement.config());
         Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
-        GovernanceState.of(parent.outlook().config(), change)
-                .forEach((key, value) -> changes.put(key(key), Optional.of(value)));
+        GenesisState.put(
+                changes,
+                GovernanceContract.ID,
+                GovernanceState.of(parent.outlook().config(), change));
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
                 Map.copyOf(changes),
@@ -124,9 +134,5 @@ public final class RecoveryBlock {
         } catch (MalformedException e) {
             return Optional.empty(); // the caller rejects it
         }
-    }
-
-    private static HashedKey key(Bytes key) {
-        return HashedKey.of(StateKey.of(GovernanceContract.ID, key));
     }
 }

@@ -7,6 +7,13 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -53,19 +60,24 @@ public final class AccountValidator {
         /** Its contract ended with an Error, which other nodes need not meet; so it has no outcome here. */
         record ContractError(String message) implements Violation {}
 
+        /** Its sender may not write. */
+        record NotAdmitted(String message) implements Violation {}
+
         /** It is signed by the wrong keys. */
         record WrongSigners(String message) implements Violation {}
     }
 
     private final Supplier<Parameters> settings;
+    private final boolean membersOnly;
 
     /** With fixed settings. */
     public AccountValidator(Parameters parameters) {
-        this(() -> parameters);
+        this(() -> parameters, false);
     }
 
-    /** With the settings in force at the time of each check. */
-    public AccountValidator(Supplier<Parameters> settings) {
+    /** With the settings in force at the time of each check; {@code membersOnly} for a closed or hybrid network. */
+    public AccountValidator(Supplier<Parameters> settings, boolean membersOnly) {
+        this.membersOnly = membersOnly;
         this.settings = settings;
     }
 
@@ -84,10 +96,31 @@ public final class AccountValidator {
         }
         if (found == null || found instanceof Violation.SequenceGap) {
             // A gap may close, so a stranger's signature counts more: who has no right to a number must not hold it.
-            Violation signers = checkSigners(transaction, state);
-            found = signers == null ? found : signers;
+            found = checkSender(transaction, state).orElse(found);
         }
         return Optional.ofNullable(found);
+    }
+
+    /** Checks that the sender has signed, and may write. */
+    public Optional<Violation> checkSender(SignedTransaction transaction, StateReads state) {
+        Violation found = checkSigners(transaction, state);
+        if (found == null && membersOnly && !mayWrite(transaction.body(), state)) {
+            found = new Violation.NotAdmitted(
+                    "account " + transaction.body().sender() + " is not admitted to this ledger; ask a gatekeeper");
+        }
+        return Optional.ofNullable(found);
+    }
+
+    /** No gatekeeper can keep governors from deciding, or validators from announcing versions. */
+    private static boolean mayWrite(Transaction body, StateReads state) {
+        StateReader governance = state.of(GovernanceContract.ID);
+        return MembersState.organisationOf(state.of(MembersContract.ID), body.sender())
+                        .isPresent()
+                || GovernanceState.governance(governance).find(body.sender()).isPresent()
+                || (body.contract().equals(RegistryContract.ID)
+                        && GovernanceState.decided(governance)
+                                .flatMap(config -> RegistryState.votingKey(config.validators(), body.sender()))
+                                .isPresent());
     }
 
     private Violation checkLimits(Transaction body, long time) {

@@ -9,6 +9,7 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.EncodedReceipts;
 import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
@@ -35,6 +36,7 @@ public final class BlockState implements StateReads {
     private final MerkleFrontier history;
     private final StateReads store;
     private final EpochInfo outlook;
+    private final Versions versions;
     private final LongFunction<Hash> finalHashes;
     private volatile BlockState parent;
 
@@ -62,6 +64,7 @@ public final class BlockState implements StateReads {
         this.history = parent.history.append(historyLeaf(hash));
         this.store = parent.store;
         this.outlook = executed.outlook();
+        this.versions = ReleaseActivation.versions(parent, changes);
         this.finalHashes = parent.finalHashes;
     }
 
@@ -73,6 +76,7 @@ public final class BlockState implements StateReads {
             MerkleFrontier history,
             StateReads store,
             EpochInfo outlook,
+            Versions versions,
             LongFunction<Hash> finalHashes) {
         this.header = header;
         this.hash = hash;
@@ -85,6 +89,7 @@ public final class BlockState implements StateReads {
         this.history = history;
         this.store = store;
         this.outlook = outlook;
+        this.versions = versions;
         this.finalHashes = finalHashes;
     }
 
@@ -123,6 +128,11 @@ public final class BlockState implements StateReads {
     /** The configuration of the next block, and whether the epoch is ending. */
     public EpochInfo outlook() {
         return outlook;
+    }
+
+    /** The contracts that execute the next block, and those to come; the same object until they change. */
+    public Versions versions() {
+        return versions;
     }
 
     /** The hash of the configuration that follows a child of this block; mostly this block's own, then nothing is hashed. */

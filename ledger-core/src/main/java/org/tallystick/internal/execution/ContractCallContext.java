@@ -1,42 +1,50 @@
 package org.tallystick.internal.execution;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.AlwaysPossible;
-import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.SystemContext;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
 
 /** The context of one call: metered access to the contract's own part of the state. For one thread and one call. */
-final class ContractCallContext implements CallContext {
-    private static final AccessContract ACCESS = new AccessContract();
+final class ContractCallContext implements SystemContext {
 
-    private final ContractRegistry contracts;
-    private final EncodedTransaction transaction;
+    private final ContractSet contracts;
+    private final Hash id;
+    private final Transaction transaction;
     private final ContractId contract;
     private final AccountId sender;
     private final Optional<ContractCallContext> caller;
@@ -50,17 +58,19 @@ final class ContractCallContext implements CallContext {
     private Throwable trouble; // which other nodes need not meet
 
     ContractCallContext(
-            ContractRegistry contracts,
-            EncodedTransaction transaction,
+            ContractSet contracts,
+            Hash id,
+            Transaction transaction,
             BlockState parent,
             long timestamp,
             StateOverlay state,
             ResourceMeter meter,
             StateKeys.Hasher keys) {
         this.keys = keys;
+        this.id = id;
         this.transaction = transaction;
-        this.contract = transaction.transaction().body().contract();
-        this.sender = transaction.transaction().body().sender();
+        this.contract = transaction.contract();
+        this.sender = transaction.sender();
         this.caller = Optional.empty();
         this.events = new ArrayList<>();
         this.parent = parent;
@@ -71,7 +81,8 @@ final class ContractCallContext implements CallContext {
     }
 
     /** Of a call that the governors make; it shares all that counts with the one in which they make it. */
-    private ContractCallContext(ContractCallContext caller, ContractId contract) {
+    private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state) {
+        this.id = caller.id;
         this.contracts = caller.contracts;
         this.transaction = caller.transaction;
         this.contract = contract;
@@ -79,37 +90,81 @@ final class ContractCallContext implements CallContext {
         this.caller = Optional.of(caller);
         this.parent = caller.parent;
         this.timestamp = caller.timestamp;
-        this.state = caller.state;
+        this.state = state;
         this.meter = caller.meter;
         this.keys = caller.keys;
         this.events = caller.events;
     }
 
     @Override
-    public boolean call(ContractId other, Bytes call) throws ContractRevert {
-        if (!contract.equals(GovernanceContract.ID) || other.equals(contract)) {
+    public void callAll(List<EncodedCall> calls) throws ContractRevert {
+        if (!contract.equals(GovernanceContract.ID) || caller.isPresent()) {
             throw new IllegalStateException("only the contract " + GovernanceContract.ID + " calls others");
         }
-        Optional<Contract<?>> called = contracts.find(other);
-        if (called.isEmpty()) {
-            return false;
+        StateOverlay together = new StateOverlay(state);
+        int announced = events.size();
+        try {
+            for (EncodedCall call : calls) {
+                new ContractCallContext(this, new ContractId(call.contract()), together).run(call.call());
+            }
+            if (contracts.has(MembersContract.ID)) {
+                ContractCallContext members = new ContractCallContext(this, MembersContract.ID, together);
+                MembersState.requireQuorum(members, members.decidedConfig().validators());
+            }
+        } catch (ContractRevert e) {
+            events.subList(announced, events.size()).clear();
+            throw e;
         }
+        state.merge(together);
+    }
+
+    private void run(Bytes call) throws ContractRevert {
         meter.call(call.size());
         try {
-            ContractRegistry.run(called.get(), call, new ContractCallContext(this, other));
-            return true;
+            ContractSet.run(
+                    contracts
+                            .find(contract)
+                            .orElseThrow(() ->
+                                    new ContractRevert("unknown-contract", "the ledger has no contract " + contract)),
+                    call,
+                    this);
         } catch (ContractRevert e) {
-            throw e.from(other);
+            throw e.from(contract);
         }
+    }
+
+    @Override
+    public LedgerConfig config() {
+        return parent.outlook().config();
+    }
+
+    @Override
+    public LedgerConfig decidedConfig() {
+        return GovernanceState.decided(reader(GovernanceContract.ID)).orElse(config());
+    }
+
+    @Override
+    public void requireRole(String role, String scope, Amount amount) throws ContractRevert {
+        BuiltInContracts.ACCESS.answer(
+                new AccessContract.RequireRole(sender, role, scope, amount, timestamp()), reader(AccessContract.ID));
+    }
+
+    @Override
+    public Duration stoppedFor(Instant now) {
+        return reader(contract).stoppedFor(now);
+    }
+
+    private StateReader reader(ContractId of) {
+        return new ContractStateReader(contracts, of, this::read, meter, 0);
     }
 
     /** Reverts a call that organisations have stopped. Costs the caller nothing. */
     void requireRunning(Object call) throws ContractRevert {
-        if (contracts.find(AccessContract.ID).isPresent()
-                && !call.getClass().isAnnotationPresent(AlwaysPossible.class)) {
-            ACCESS.answer(
-                    new AccessContract.RequireRunning(
-                            contract.name(), call.getClass().getSimpleName(), timestamp()),
+        if (contracts.has(AccessContract.ID)
+                && (call == null || !call.getClass().isAnnotationPresent(AlwaysPossible.class))) {
+            String name = call instanceof Record ? call.getClass().getSimpleName() : "";
+            BuiltInContracts.ACCESS.answer(
+                    new AccessContract.RequireRunning(contract.name(), name, timestamp()),
                     new ContractStateReader(contracts, AccessContract.ID, this::read));
         }
     }
@@ -132,7 +187,7 @@ final class ContractCallContext implements CallContext {
 
     @Override
     public <R> R query(Query<R> query) throws ContractRevert {
-        return new ContractStateReader(contracts, contract, this::read, meter, 0).query(query);
+        return reader(contract).query(query);
     }
 
     @Override
@@ -216,7 +271,7 @@ final class ContractCallContext implements CallContext {
 
     @Override
     public Hash transactionId() {
-        return transaction.id();
+        return id;
     }
 
     @Override
@@ -275,7 +330,7 @@ final class ContractCallContext implements CallContext {
 
     @Override
     public List<Hash> attachments() {
-        return transaction.transaction().body().attachments();
+        return transaction.attachments();
     }
 
     List<ContractEvent> events() {

@@ -1,11 +1,14 @@
 package org.tallystick.internal.execution;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
@@ -20,17 +23,13 @@ import org.tallystick.model.Hash;
  * @param depth how many contracts wait for this one's answer
  */
 public record ContractStateReader(
-        ContractRegistry contracts,
-        ContractId contract,
-        Function<HashedKey, Bytes> state,
-        ResourceMeter meter,
-        int depth)
+        ContractSet contracts, ContractId contract, Function<HashedKey, Bytes> state, ResourceMeter meter, int depth)
         implements StateReader {
     /** The most contracts that ask one another in a row. */
     private static final int MAX_DEPTH = 8;
 
     /** For a query of the application, without a price. */
-    public ContractStateReader(ContractRegistry contracts, ContractId contract, Function<HashedKey, Bytes> state) {
+    public ContractStateReader(ContractSet contracts, ContractId contract, Function<HashedKey, Bytes> state) {
         this(contracts, contract, state, new ResourceMeter(Long.MAX_VALUE), 0);
     }
 
@@ -56,5 +55,11 @@ public record ContractStateReader(
         }
         meter.call(0);
         return other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1));
+    }
+
+    @Override
+    public Duration stoppedFor(Instant now) {
+        return BuiltInContracts.ACCESS.stoppedFor(
+                new ContractStateReader(contracts, AccessContract.ID, state, meter, depth), contract, now);
     }
 }

@@ -8,7 +8,6 @@ import org.tallystick.contract.governance.ScheduledChange;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EpochInfo;
@@ -51,6 +50,6 @@ public final class EpochConfigResolver {
 
     /** The governance contract's part of a state. */
     public static StateReader reader(StateReads state) {
-        return key -> Optional.<Bytes>ofNullable(state.get(HashedKey.of(StateKey.of(GovernanceContract.ID, key))));
+        return state.of(GovernanceContract.ID);
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.internal.execution;
 
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,9 +15,13 @@ import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -25,6 +30,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
 /**
@@ -50,7 +56,7 @@ public final class Execution {
 
     private static final int COST_OF_A_RECEIPT = 128;
 
-    private final ContractRegistry contracts;
+    private final ContractSet contracts;
     private final AccountValidator rules;
     private final BlockState parent;
     private final long height;
@@ -64,10 +70,10 @@ public final class Execution {
     private long receiptBytes;
     private long changedBytes;
 
-    public Execution(ContractRegistry contracts, BlockState parent, long timestamp) {
+    public Execution(ContractSet contracts, BlockState parent, long timestamp) {
         Parameters parameters = parent.outlook().config().parameters();
         this.contracts = contracts;
-        this.rules = new AccountValidator(parameters);
+        this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
         this.parent = parent;
         this.height = parent.height() + 1;
         long each = parameters.maxResourceLimit();
@@ -104,14 +110,15 @@ public final class Execution {
         }
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
-        ContractCallContext call = new ContractCallContext(contracts, transaction, parent, timestamp, own, meter, keys);
-        Outcome outcome = outcome(body, call, meter);
+        ContractCallContext call =
+                new ContractCallContext(contracts, transaction.id(), body, parent, timestamp, own, meter, keys);
+        Outcome outcome = outcome(transaction.transaction(), call, meter);
         Throwable error = call.error();
         if (error != null) {
             keys = new StateKeys.Hasher(); // it may have come in the middle of a hash
             LOG.debug("contract {} on transaction {}", body.contract(), transaction.id(), error);
-            return Optional.of(new AccountValidator.Violation.ContractError("contract " + body.contract()
-                    + " ends with " + ContractRegistry.describe(error) + " on this node"));
+            return Optional.of(new AccountValidator.Violation.ContractError(
+                    "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node"));
         }
         block.put(
                 HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys),
@@ -129,6 +136,28 @@ public final class Execution {
         return Optional.empty();
     }
 
+    /**
+     * What the governors' calls would change in the block after one. Throws what the contracts throw.
+     *
+     * @param state that after the block, which does not change meanwhile
+     */
+    public static Map<HashedKey, Optional<Bytes>> dryRun(
+            ContractSet contracts, BlockState block, StateReads state, Instant time, List<EncodedCall> calls)
+            throws ContractRevert {
+        Transaction body = Transaction.builder(block.header().chainId(), GovernanceContract.ACCOUNT)
+                .place(0, 0)
+                .validUntil(time)
+                .call(GovernanceContract.ID, Bytes.EMPTY)
+                .build();
+        StateOverlay own = new StateOverlay(state);
+        ResourceMeter meter =
+                new ResourceMeter(block.outlook().config().parameters().maxResourceLimit());
+        new ContractCallContext(
+                        contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher())
+                .callAll(calls);
+        return own.changes();
+    }
+
     private static long sizeOf(Receipt receipt) {
         long size = COST_OF_A_RECEIPT;
         if (receipt.outcome() instanceof Outcome.Succeeded succeeded) {
@@ -142,7 +171,8 @@ public final class Execution {
         return size;
     }
 
-    private Outcome outcome(Transaction body, ContractCallContext call, ResourceMeter meter) {
+    private Outcome outcome(SignedTransaction signed, ContractCallContext call, ResourceMeter meter) {
+        Transaction body = signed.body();
         Optional<Contract<?>> contract = contracts.find(body.contract());
         if (contract.isEmpty()) {
             return new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT);
@@ -150,7 +180,12 @@ public final class Execution {
         Outcome outcome;
         try {
             meter.call(body.call().size());
-            outcome = new Outcome.Succeeded(ContractRegistry.run(contract.get(), body.call(), call));
+            if (parent.outlook().config().parameters().protocol() >= 2) {
+                for (int i = 1; i < signed.witnesses().size(); i++) {
+                    meter.verification(0);
+                }
+            }
+            outcome = new Outcome.Succeeded(ContractSet.run(contract.get(), body.call(), call));
         } catch (ContractRevert rejection) {
             outcome = reverted(body.contract(), rejection);
         } catch (ResourceMeter.Exhausted e) {
@@ -178,12 +213,13 @@ public final class Execution {
     }
 
     public BlockState.Executed finish() {
+        ReleaseActivation.apply(parent, block);
         Map<HashedKey, Optional<Bytes>> changes = ascending(block.changes());
         return new BlockState.Executed(
                 EncodedReceipts.of(receipts),
                 changes,
                 parent.tree().with(treeChanges(changes)),
-                EpochConfigResolver.after(parent.outlook(), height, block, contracts.areGoverned()));
+                EpochConfigResolver.after(parent.outlook(), height, block, contracts.has(GovernanceContract.ID)));
     }
 
     /** In the order of the hashed keys, in which the tree and the store take them; so that they are sorted once. */

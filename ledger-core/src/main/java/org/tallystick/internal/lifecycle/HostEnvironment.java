@@ -14,6 +14,7 @@ public final class HostEnvironment {
             new Library("io/netty/", "util/Version", "Netty 4.1.138", "netty.version"),
             new Library("com/google/protobuf/", "ByteString", "protobuf-java 3.25.5", "protobuf-java.version"),
             new Library("org/bouncycastle/", "util/Arrays", "BouncyCastle 1.86", "bouncycastle.version"),
+            new Library("org/objectweb/asm/", "ClassReader", "ASM 9.1", "asm.version"),
             new Library("org/rocksdb/", "RocksDB", "RocksDB 11.8.1", "rocksdb.version"));
 
     private HostEnvironment() {}

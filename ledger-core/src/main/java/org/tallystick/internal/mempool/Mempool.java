@@ -163,7 +163,7 @@ public final class Mempool {
         } else if (violation instanceof Violation.SequenceGap) {
             return Reason.SEQUENCE_TOO_HIGH;
         }
-        return Reason.WRONG_SIGNERS;
+        return violation instanceof Violation.NotAdmitted ? Reason.NOT_ADMITTED : Reason.WRONG_SIGNERS;
     }
 
     /** The transactions that could be ordered now, up to a limit, by lane in order of arrival, then of sequence. */
@@ -266,15 +266,12 @@ public final class Mempool {
         });
     }
 
-    /** Drops what is signed with keys that accounts no longer have. */
-    public synchronized List<Dropped> dropForeign(Set<AccountId> changed, StateReads state, long time) {
+    /** Drops what some accounts have signed with keys that they no longer have, or may no longer write. */
+    public synchronized List<Dropped> dropForeign(Predicate<AccountId> changed, StateReads state) {
         return keepOnly(
-                "its account has other keys now",
-                transaction ->
-                        !changed.contains(transaction.transaction().body().sender())
-                                || rules.check(transaction.transaction(), state, time)
-                                        .filter(Violation.WrongSigners.class::isInstance)
-                                        .isEmpty());
+                "its account has other keys now, or is no longer admitted",
+                transaction -> !changed.test(transaction.transaction().body().sender())
+                        || rules.checkSender(transaction.transaction(), state).isEmpty());
     }
 
     /** Drops what new parameters no longer allow, so that no sender waits for it. */

@@ -12,7 +12,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
@@ -29,7 +29,7 @@ public final class TransactionValidator {
 
     private final Hash chainId;
     private final Supplier<Parameters> settings;
-    private final ContractRegistry contracts;
+    private final Supplier<ContractSet> contracts;
     private final SignatureVerifier verifier;
     private final VerifiedLeaves verified;
 
@@ -40,7 +40,7 @@ public final class TransactionValidator {
     public TransactionValidator(
             Hash chainId,
             Supplier<Parameters> settings,
-            ContractRegistry contracts,
+            Supplier<ContractSet> contracts,
             SignatureVerifier verifier,
             int salt) {
         this.chainId = chainId;
@@ -63,7 +63,7 @@ public final class TransactionValidator {
                     Reason.TOO_LARGE,
                     "the transaction has " + transaction.bytes().size() + " bytes, at most " + most);
         }
-        Optional<Contract<?>> contract = contracts.find(body.contract());
+        Optional<Contract<?>> contract = contracts.get().find(body.contract());
         if (contract.isEmpty()) {
             return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + body.contract());
         }
@@ -74,7 +74,7 @@ public final class TransactionValidator {
         } catch (Throwable e) { // an Error too, as anybody may send such a call
             return reject(
                     Reason.BAD_CALL,
-                    "contract " + body.contract() + " failed to read the call: " + ContractRegistry.describe(e));
+                    "contract " + body.contract() + " failed to read the call: " + ContractSet.describe(e));
         }
         return Optional.empty();
     }

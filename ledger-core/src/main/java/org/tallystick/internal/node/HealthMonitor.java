@@ -47,6 +47,7 @@ record HealthMonitor(
         LedgerClock clock,
         PeerNetwork outlet,
         StoreDamageTracker damage,
+        ReleaseWatch releases,
         AtomicInteger waited,
         AtomicReference<byte[]> told) {
     private static final long ROUND_MS = 500;
@@ -69,6 +70,7 @@ record HealthMonitor(
         } else {
             waited.set(0);
         }
+        releases.round(() -> health().isRunning());
         byte[] status = status();
         boolean validates =
                 chain.head().outlook().config().validators().indexOf(self).isPresent();
@@ -158,7 +160,8 @@ record HealthMonitor(
                 role,
                 missing,
                 damage.now(),
-                ahead == 0 ? Optional.empty() : Optional.of(new Health.ClockDifference(Duration.ofSeconds(ahead))));
+                ahead == 0 ? Optional.empty() : Optional.of(new Health.ClockDifference(Duration.ofSeconds(ahead))),
+                releases.lacks());
     }
 
     private boolean isGone(NodeId validator) {

@@ -5,19 +5,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockListener;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
+import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.LedgerOperations;
+import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryResult;
@@ -30,15 +36,23 @@ import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRecords;
-import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
-import org.tallystick.contract.governance.MembershipPreview;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ContractFingerprint;
 import org.tallystick.internal.query.AccountLanes;
+import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.SigningAccountClient;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
@@ -155,13 +169,67 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     }
 
     @Override
-    public MembershipPreview preview(List<Change> changes) {
-        return MembershipPreview.of(config(), changes);
+    public Proposal proposal(Call<?>... calls) {
+        return Proposal.of(
+                config().epoch(),
+                now().plus(Duration.ofDays(30)),
+                Stream.of(calls)
+                        .map(call -> EncodedCall.of(records(call.getClass()), call))
+                        .toList());
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(node().clock().now());
     }
 
     @Override
-    public Change change(Call<?> call) {
-        return Change.CallContract.of(records(call.getClass()), call);
+    public Release release(Contract<?> contract, long height) {
+        node().queries().contracts().requireReadable(contract);
+        Bytes schema = contract.ref().schema();
+        int max = Math.min(RegistryContract.MAX_SCHEMA, config().parameters().maxTransactionBytes() - 1024);
+        if (schema.size() > max) {
+            throw new IllegalArgumentException("the schema of " + contract.id() + " has " + schema.size()
+                    + " bytes, and a transaction has room for " + max);
+        }
+        return new Release(
+                contract.id().name(),
+                contract.version(),
+                ContractFingerprint.of(contract),
+                Sha256.hash(schema),
+                height);
+    }
+
+    @Override
+    public CompletableFuture<Preview> preview(Proposal proposal, Locale reader) {
+        return read(parts -> parts.queries().preview(proposal, now(), reader));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> approve(AccountClient governor, OpenProposal open, Preview seen) {
+        if (!seen.proposal().equals(open.proposal())) {
+            throw new IllegalArgumentException("the preview is of another proposal than " + open.id());
+        }
+        // At the same time as before, so that only changes of the state make a difference.
+        return read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
+                .thenApply(present -> present.since(seen))
+                .thenCompose(difference -> difference.isEmpty()
+                        ? governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
+                                .thenApply(CallResult::resultOrThrow)
+                                .thenApply(done -> difference)
+                        : CompletableFuture.completedFuture(difference));
+    }
+
+    @Override
+    public Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report) {
+        return new PollingKeeper(
+                        account,
+                        every,
+                        () -> health().isRunning()
+                                ? query(agenda.dueAt(now())).thenApply(List::<Call<?>>copyOf)
+                                : CompletableFuture.completedFuture(List.of()),
+                        report,
+                        owner.pauses())
+                .start();
     }
 
     @Override
@@ -181,7 +249,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
                         parts.self(),
                         head.height(),
                         head.hash(),
-                        Instant.ofEpochMilli(parts.clock().now()).plus(validFor)));
+                        now().plus(validFor)));
     }
 
     @Override
@@ -205,7 +273,12 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public ContractRecords records(Class<?> type) {
-        return node().queries().records(type);
+        return node().queries().contracts().records(type);
+    }
+
+    @Override
+    public Optional<ContractRecords> records(ContractId contract) {
+        return node().queries().contracts().records(contract);
     }
 
     @Override

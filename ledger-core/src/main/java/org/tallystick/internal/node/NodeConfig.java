@@ -1,18 +1,27 @@
 package org.tallystick.internal.node;
 
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.chain.GenesisState;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.runtime.SystemRuntime;
@@ -63,6 +72,9 @@ public record NodeConfig(
             SignatureProvider signatures,
             SyncLimits syncLimits,
             Clock clock) {
+        List<Contract<?>> all = new ArrayList<>(contracts);
+        all.addAll(BuiltInContracts.with(
+                new GovernanceContract(config -> engine.require(config.validators(), config.parameters()))));
         return new NodeConfig(
                 genesis,
                 identity.nodeKey(),
@@ -71,7 +83,7 @@ public record NodeConfig(
                 storage,
                 transport,
                 engine,
-                contracts,
+                all,
                 signatures.verifier(),
                 MempoolLimits.DEFAULT,
                 syncLimits,
@@ -94,5 +106,43 @@ public record NodeConfig(
          * @param uncaught receives everything that a task throws
          */
         NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught);
+    }
+
+    /** Checks that the parts fit the genesis, and returns the contracts. */
+    CarriedContracts check(NodeId self) {
+        if (!engine.name().equals(genesis.engine())) {
+            throw new LedgerException("this ledger runs the consensus engine " + genesis.engine()
+                    + ", but the node was given " + engine.name());
+        }
+        if (!genesis.admits(self) && genesis.governance().isEmpty()) {
+            throw new LedgerException("this ledger does not admit node " + self
+                    + "; its key must be among the genesis' validators or nodes");
+        }
+        if (genesis.governance().isPresent() && !engine.supportsReconfiguration()) {
+            throw new LedgerException("this ledger has governors, but the engine " + genesis.engine()
+                    + " does not support changes of validators and parameters");
+        }
+        if (genesis.parameters().protocol() > Parameters.MAX_PROTOCOL) {
+            throw new LedgerException(
+                    "this ledger follows protocol " + genesis.parameters().protocol()
+                            + ", and this version of Tallystick knows those up to " + Parameters.MAX_PROTOCOL
+                            + "; use a later one");
+        }
+        try {
+            engine.require(genesis.validators(), genesis.parameters());
+            CarriedContracts carried = new CarriedContracts(genesis, contracts, verifier);
+            for (ContractRef listed : genesis.contracts()) {
+                boolean hasRecords = carried.find(listed.id().name(), listed.version())
+                        .flatMap(Contract::asRecords)
+                        .isPresent();
+                if (hasRecords && GenesisState.schema(listed).size() == 0) {
+                    throw new LedgerException("the genesis lists contract " + listed.id()
+                            + " without its records; make it with Genesis.Builder.contract(contract.ref())");
+                }
+            }
+            return carried;
+        } catch (IllegalArgumentException e) {
+            throw new LedgerException(e.getMessage(), e);
+        }
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.contract.Contract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockBuilder;
 import org.tallystick.internal.block.BlockCommitter;
@@ -23,7 +23,6 @@ import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.chain.RecoveryFinalityVerifier;
 import org.tallystick.internal.chain.SnapshotStage;
 import org.tallystick.internal.chain.StoreVerifier;
@@ -35,7 +34,7 @@ import org.tallystick.internal.engine.EvidencePool;
 import org.tallystick.internal.engine.PatientSigner;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -57,7 +56,7 @@ import org.tallystick.internal.sync.BlockAnnouncer;
 import org.tallystick.internal.sync.BlockFetcher;
 import org.tallystick.internal.sync.BlockServer;
 import org.tallystick.internal.sync.ChainSynchronizer;
-import org.tallystick.model.ContractRef;
+import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
@@ -89,7 +88,7 @@ public final class NodeFactory {
     private final List<AutoCloseable> opened = new ArrayList<>();
 
     // The parts, in the order in which they are made.
-    private ContractRegistry contracts;
+    private CarriedContracts contracts;
     private NodeLifecycle lifeCycle;
     private NodeRuntime runtime;
     private LedgerStore store;
@@ -161,7 +160,7 @@ public final class NodeFactory {
     }
 
     private void openStore() {
-        contracts = checkGenesis();
+        contracts = config.check(self);
         lifeCycle = new NodeLifecycle(self.shortHex());
         runtime = config.runtime().create(threadPrefix(self), (thread, thrown) -> lifeCycle.fail(thrown));
         opened.add(runtime); // first, so that no task of it finds the store closed
@@ -185,13 +184,13 @@ public final class NodeFactory {
     private void admitTransactions() {
         Supplier<Parameters> settings = () -> chain.head().outlook().config().parameters();
         permissioning = new NodePermissioning(genesis, chain);
-        mempool = new Mempool(config.limits(), new AccountValidator(settings));
+        mempool = new Mempool(config.limits(), new AccountValidator(settings, genesis.lists(MembersContract.ID)));
         submissions = new PendingSubmissions();
         peers = new PeerNetwork();
         validator = new TransactionValidator(
                 chainId,
                 settings,
-                contracts,
+                () -> contracts.reading(chain.head()),
                 config.verifier(),
                 runtime.random().nextInt());
         broadcaster = new TransactionBroadcaster(
@@ -253,7 +252,14 @@ public final class NodeFactory {
                 new SnapshotStage(store),
                 known,
                 clock::heard,
-                config.syncLimits()));
+                syncLimits()));
+    }
+
+    /** A new node with only later versions than those of the genesis cannot execute the first blocks. */
+    private SyncLimits syncLimits() {
+        boolean skips = config.syncLimits().snapshotGap() < Long.MAX_VALUE
+                && contracts.missingAfter(chain.head()).isPresent();
+        return skips ? new SyncLimits(1) : config.syncLimits();
     }
 
     private void repairStore() {
@@ -302,6 +308,8 @@ public final class NodeFactory {
                 clock,
                 peers,
                 owner.knownDamage(),
+                new ReleaseWatch(
+                        contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
                 new AtomicInteger(),
                 new AtomicReference<>(new byte[0]));
         router = new PeerMessageRouter(
@@ -329,6 +337,7 @@ public final class NodeFactory {
             health.progressed();
             subscriptions.wake();
             repairer.addOldBlocks();
+            processor.requireVersions(chain.head());
         });
         committer.listen(step -> {
             permissioning.update(step.blocks());
@@ -336,6 +345,7 @@ public final class NodeFactory {
             health.progressed();
             subscriptions.wake();
             announcer.announce(step.blocks(), step.certificate());
+            processor.requireVersions(step.last());
         });
     }
 
@@ -414,44 +424,10 @@ public final class NodeFactory {
                 new CallbackDispatcher(owner.callbacks()),
                 changes);
         parts.takeCare();
+        if (head.height() > 0) {
+            processor.requireVersions(head);
+        }
         return parts;
-    }
-
-    private ContractRegistry checkGenesis() {
-        if (!config.engine().name().equals(genesis.engine())) {
-            throw new LedgerException("this ledger runs the consensus engine " + genesis.engine()
-                    + ", but the node was given " + config.engine().name());
-        }
-        if (!genesis.admits(self) && genesis.governance().isEmpty()) {
-            throw new LedgerException("this ledger does not admit node " + self
-                    + "; its key must be among the genesis' validators or nodes");
-        }
-        if (genesis.governance().isPresent() && !config.engine().supportsReconfiguration()) {
-            throw new LedgerException("this ledger has governors, but the engine " + genesis.engine()
-                    + " does not support changes of validators and parameters");
-        }
-        if (genesis.parameters().protocol() > Parameters.MAX_PROTOCOL) {
-            throw new LedgerException(
-                    "this ledger follows protocol " + genesis.parameters().protocol()
-                            + ", and this version of Tallystick knows those up to " + Parameters.MAX_PROTOCOL
-                            + "; use a later one");
-        }
-        try {
-            config.engine().require(genesis.validators(), genesis.parameters());
-            ContractRegistry registry =
-                    ContractRegistry.select(genesis.contracts(), config.contracts(), config.verifier());
-            for (ContractRef listed : genesis.contracts()) {
-                boolean hasRecords =
-                        registry.find(listed.id()).flatMap(Contract::asRecords).isPresent();
-                if (hasRecords && GenesisState.schema(listed).size() == 0) {
-                    throw new LedgerException("the genesis lists contract " + listed.id()
-                            + " without its records; make it with Genesis.Builder.contract(contract.ref())");
-                }
-            }
-            return registry;
-        } catch (IllegalArgumentException e) {
-            throw new LedgerException(e.getMessage(), e);
-        }
     }
 
     private FinalityVerifier finality(Parameters parameters) {

@@ -4,39 +4,49 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Validator;
 
 /**
- * Decides which nodes may connect: those that the genesis admits, those of the validators in force, and those of new
+ * Decides which nodes may connect. With the contract {@code members} they are those that it lists, and otherwise
+ * those that the genesis admits, those of the validators in force, and those of new
  * validators that the governors have approved, since these must catch up first. Any thread asks, the ledger thread updates.
  */
 public final class NodePermissioning {
     private final Genesis genesis;
     private final FinalChain chain;
-    private final Set<NodeId> always; // those that the genesis admits, unless it admits all
+    private final boolean hasMembers;
+    private volatile Set<NodeId> listed; // by the members contract, or else by the genesis
     private volatile Set<NodeId> coming = Set.of();
 
     public NodePermissioning(Genesis genesis, FinalChain chain) {
         this.genesis = genesis;
         this.chain = chain;
-        this.always = new HashSet<>(genesis.nodes());
-        genesis.validators().validators().forEach(validator -> always.add(validator.node()));
+        this.hasMembers = genesis.lists(MembersContract.ID);
+        this.listed = Stream.concat(
+                        genesis.nodes().stream(),
+                        genesis.validators().validators().stream().map(Validator::node))
+                .collect(Collectors.toSet());
         refresh();
     }
 
     public boolean admits(NodeId node) {
-        return genesis.openNetwork() || always.contains(node) || isOfValidator(node);
+        return genesis.openNetwork() || listed.contains(node) || (!hasMembers && isOfValidator(node));
     }
 
     /** Whether it is the node of a validator, or of one that is about to become one. */
@@ -52,7 +62,8 @@ public final class NodePermissioning {
         }
         boolean touched = blocks.stream()
                 .flatMap(block -> block.changes().keySet().stream())
-                .anyMatch(key -> key.key().space().equals(GovernanceContract.ID.name()));
+                .anyMatch(key -> key.key().space().equals(GovernanceContract.ID.name())
+                        || key.key().space().equals(MembersContract.ID.name()));
         if (touched) {
             refresh();
         }
@@ -63,12 +74,16 @@ public final class NodePermissioning {
         if (genesis.governance().isEmpty()) {
             return;
         }
+        if (hasMembers) {
+            listed = Set.copyOf(
+                    MembersState.directory(chain.head().of(MembersContract.ID)).nodes());
+        }
         StateReader state = EpochConfigResolver.reader(chain.head());
         Governance governance = GovernanceState.governance(state);
         Set<NodeId> nodes = new HashSet<>();
         for (OpenProposal open : GovernanceState.proposals(state)) {
             if (open.isApproved(governance) && isAlive(open.proposal())) {
-                open.proposal().changes().forEach(change -> addNode(change, nodes));
+                ConfigChanges.brought(open.proposal().changes()).forEach(validator -> nodes.add(validator.node()));
             }
         }
         GovernanceState.scheduled(state)
@@ -83,13 +98,5 @@ public final class NodePermissioning {
         return proposal.isAlive(
                 head.outlook().config().epoch(),
                 Instant.ofEpochMilli(head.header().timestamp()));
-    }
-
-    private static void addNode(Change change, Set<NodeId> nodes) {
-        if (change instanceof Change.AddValidator add) {
-            nodes.add(add.validator().node());
-        } else if (change instanceof Change.ReplaceValidator replace) {
-            nodes.add(replace.by().node());
-        }
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.internal.query;
 
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryResult;
@@ -17,17 +19,17 @@ import org.tallystick.api.StateResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.ProofMaker;
 import org.tallystick.internal.execution.AccountValidator;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.internal.mempool.Mempool;
@@ -52,7 +54,7 @@ public final class QueryService {
     private final Line own;
     private final Line ofContracts; // whose code may wait, also for another answer from here
     private final FinalChain chain;
-    private final ContractRegistry contracts;
+    private final CarriedContracts contracts;
     private final Mempool mempool;
     private final PendingSubmissions submissions;
     private final Runnable damaged;
@@ -64,7 +66,7 @@ public final class QueryService {
     public QueryService(
             NodeRuntime runtime,
             FinalChain chain,
-            ContractRegistry contracts,
+            CarriedContracts contracts,
             Mempool mempool,
             PendingSubmissions submissions,
             Runnable damaged) {
@@ -105,27 +107,41 @@ public final class QueryService {
         return future;
     }
 
-    public ContractRecords records(Class<?> type) {
-        return contracts.of(type).records();
+    public CarriedContracts contracts() {
+        return contracts;
     }
 
     public CompletableFuture<QueryResult> query(ContractId id, Bytes request) {
-        return query(id, contract -> {
+        return read(ofContracts, () -> {
             try (ChainView view = chain.view()) {
-                return ask(contract, request, view::state, view.head().ref());
+                return ask(
+                        contracts.reading(view.head()),
+                        id,
+                        request,
+                        view::state,
+                        view.head().ref());
             }
         });
     }
 
-    /** As the state was after the block at a height. */
+    /** As the state was after the block at a height; the version in force now answers. */
     public CompletableFuture<QueryResult> query(ContractId id, Bytes request, long height) {
-        return query(
-                id,
-                contract -> asOf(
+        return read(
+                ofContracts,
+                () -> asOf(
                         height,
-                        (state, at) -> ask(contract, request, state, at),
+                        (state, at) -> ask(contracts.reading(chain.head()), id, request, state, at),
                         QueryResult.NotFinalYet::new,
                         QueryResult.Pruned::new));
+    }
+
+    /** What a proposal would do in a block of some time. */
+    public CompletableFuture<Preview> preview(Proposal proposal, Instant time, Locale reader) {
+        return read(ofContracts, () -> {
+            try (ChainView view = chain.view()) {
+                return new PreviewMaker(contracts.reading(view.head()), view, reader).make(proposal, time);
+            }
+        });
     }
 
     /** What a key held after the block at a height. */
@@ -138,17 +154,13 @@ public final class QueryService {
                 StateResult.Pruned::new));
     }
 
-    private CompletableFuture<QueryResult> query(ContractId id, Function<Contract<?>, QueryResult> query) {
-        Optional<Contract<?>> contract = contracts.find(id);
-        if (contract.isEmpty()) {
-            return CompletableFuture.completedFuture(
-                    new QueryResult.Reverted("unknown-contract", "the ledger lists no contract " + id));
+    private static QueryResult ask(ContractSet all, ContractId id, Bytes request, StateReads state, BlockRef at) {
+        Contract<?> contract = all.find(id).orElse(null);
+        if (contract == null) {
+            return new QueryResult.Reverted(
+                    "unknown-contract", "the ledger lists no contract " + id + ", or this node lacks its version");
         }
-        return read(ofContracts, () -> query.apply(contract.get()));
-    }
-
-    private QueryResult ask(Contract<?> contract, Bytes request, StateReads state, BlockRef at) {
-        StateReader own = new ContractStateReader(contracts, contract.id(), state::get);
+        StateReader own = new ContractStateReader(all, id, state::get);
         try {
             return new QueryResult.Answer(contract.query(request, own), at);
         } catch (ContractRevert e) {
@@ -157,7 +169,7 @@ public final class QueryService {
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {
-            throw ContractRegistry.failedQuery(contract.id(), e);
+            throw ContractSet.failedQuery(contract.id(), e);
         }
     }
 
@@ -185,7 +197,7 @@ public final class QueryService {
     }
 
     public CompletableFuture<Optional<GovernanceStatus>> governance() {
-        if (contracts.find(GovernanceContract.ID).isEmpty()) {
+        if (chain.governance().isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return read(() -> {

@@ -48,7 +48,7 @@ public record SigningAccountClient(
     public <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor) {
         ContractRecords records = ledger.records(call.getClass());
         return call(records.id(), records.encode(call), validFor)
-                .thenApply(result -> new CallResult<>(result, call, records));
+                .thenApply(result -> new CallResult<>(result, call, records, ledger::records));
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.ProofMaker;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.sync.SyncCodec.PartMessage;
@@ -149,7 +149,7 @@ public final class SnapshotServer {
         Kept one = kept.getFirst();
         one.used = now;
         ProofRequest request = ProofRequest.block(one.view.head().height()).since(sinceEpoch);
-        ProofResult proof = ProofMaker.make(one.view, ContractRegistry.NONE, request);
+        ProofResult proof = ProofMaker.make(one.view, ContractSet.NONE, request);
         Optional<Bytes> history = ProofMaker.historyBelow(one.view);
         List<Bytes> headers = new ChainReader(one.view.snapshot())
                 .headersBelow(one.view.head().height(), Snapshot.HEADERS_BELOW);

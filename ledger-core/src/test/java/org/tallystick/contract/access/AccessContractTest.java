@@ -3,8 +3,10 @@ package org.tallystick.contract.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract.CannotStop;
 import org.tallystick.contract.access.AccessContract.Grant;
@@ -48,13 +51,13 @@ class AccessContractTest {
         @AlwaysPossible
         record GiveBack(long cents) implements Call<Void> {}
 
+        record Idle(Instant now) implements Query<Long> {}
+
         Till() {
             super("till", 1);
+            query(Idle.class, (idle, state) -> state.stoppedFor(idle.now()).toHours());
             act(GiveBack.class, (back, context) -> {});
-            act(
-                    Pay.class,
-                    (pay, context) ->
-                            AccessContract.requireRole(context, "payer", "delft/sport", Amount.of(pay.cents())));
+            act(Pay.class, (pay, context) -> context.requireRole("payer", "delft/sport", Amount.of(pay.cents())));
         }
     }
 
@@ -103,7 +106,7 @@ class AccessContractTest {
     @Test
     void anAdminGrantsWithinItsOwnScopeAndAmount() throws Exception {
         bench.call(GOVERNORS, new SetAdminRole("payer", "chief"));
-        assertMissing("chief", () -> grant(GOVERNORS, "payer", clerk, "delft", upTo(1)));
+        grant(GOVERNORS, "payer", chief, "leiden", upTo(1)); // they hold every admin role
         grant(GOVERNORS, "chief", chief, "delft", upTo(1_000));
         assertMissing("chief", () -> grant(chief, "payer", clerk, "leiden", upTo(1)));
         assertMissing("chief", () -> grant(chief, "payer", clerk, "delft", upTo(1_001)));
@@ -121,7 +124,8 @@ class AccessContractTest {
         grant(GOVERNORS, AccessContract.ROOT, chief, AccessContract.EVERYWHERE, Terms.UNLIMITED);
         bench.call(chief, new SetAdminRole(AccessContract.ROOT, "nobody"));
         bench.call(chief, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE));
-        bench.call(GOVERNORS, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE));
+        assertThatThrownBy(() -> bench.call(GOVERNORS, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE)))
+                .hasMessageContaining("LastAdmin");
         assertMissing("root", () -> bench.call(chief, new SetAdminRole("payer", "chief")));
         bench.call(GOVERNORS, new SetAdminRole(AccessContract.ROOT, AccessContract.ROOT));
         grant(GOVERNORS, AccessContract.ROOT, chief, AccessContract.EVERYWHERE, Terms.UNLIMITED);
@@ -161,6 +165,7 @@ class AccessContractTest {
         stop(chief, "delft", "", Duration.ofDays(2));
         stop(chief, "leiden", "", Duration.ofDays(2));
         bench.call(clerk, new Till.Pay(1)); // one account, for two organisations
+        bench.call(clerk, new Resume(new Veto("till", "leiden")));
         stop(clerk, "leiden", "Refund", Duration.ofDays(2));
         bench.call(clerk, new Till.Pay(1)); // another call
         stop(clerk, "leiden", "Pay", Duration.ofDays(1));
@@ -178,7 +183,7 @@ class AccessContractTest {
     void whatLiftsAStopCannotBeStopped() throws Exception {
         grant(GOVERNORS, "stopper", chief, "delft", Terms.UNLIMITED);
         Halt halt = new Halt("", "leak", bench.now().plus(Duration.ofDays(1)));
-        for (String contract : List.of("access", "accounts", "governance")) {
+        for (String contract : List.of("access", "accounts", "governance", "members", "registry")) {
             assertThatExceptionOfType(ContractRevert.class)
                     .isThrownBy(() -> bench.call(chief, new Stop(new Veto(contract, "delft"), halt)))
                     .satisfies(revert -> assertThat(revert.reason()).contains(new CannotStop()));
@@ -186,5 +191,36 @@ class AccessContractTest {
         assertThatExceptionOfType(ContractRevert.class)
                 .isThrownBy(() -> stop(chief, "delft", "", Duration.ofDays(31)))
                 .satisfies(revert -> assertThat(revert.reason()).contains(new CannotStop()));
+    }
+
+    @Test
+    void aRoleCannotOutliveItsEndThroughOneThatItGrants() throws Exception {
+        Terms aWeek = new Terms(Optional.of(bench.now().plus(Duration.ofDays(7))), AccessContract.ANY_AMOUNT);
+        grant(GOVERNORS, "root", chief, "", aWeek);
+
+        assertMissing("root", () -> grant(chief, "root", chief, "", Terms.UNLIMITED));
+        assertMissing("root", () -> bench.call(chief, new SetAdminRole("root", "payer")));
+        grant(chief, "payer", clerk, "delft", aWeek);
+    }
+
+    @Test
+    void onlyTheTimeCountsInWhichAStopWasSeconded() throws Exception {
+        grant(GOVERNORS, "stopper", chief, "delft", Terms.UNLIMITED);
+        grant(GOVERNORS, "stopper", clerk, "leiden", Terms.UNLIMITED);
+        stop(chief, "delft", "", Duration.ofHours(20));
+        bench.advance(Duration.ofHours(5));
+        stop(clerk, "leiden", "Pay", Duration.ofHours(3));
+        bench.advance(Duration.ofHours(2));
+        assertThat(bench.query(new Till.Idle(bench.now()))).isEqualTo(2);
+        bench.advance(Duration.ofHours(30));
+        assertThat(bench.query(new Till.Idle(bench.now()))).isEqualTo(3);
+
+        stop(GOVERNORS, "", "", Duration.ofHours(20));
+        assertStopped();
+        assertMissing("stopper", () -> bench.call(chief, new Resume(new Veto("till", ""))));
+        bench.advance(Duration.ofHours(4));
+        bench.call(GOVERNORS, new Resume(new Veto("till", "")));
+        bench.advance(Duration.ofHours(4));
+        assertThat(bench.query(new Till.Idle(bench.now()))).isEqualTo(7);
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.contract.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
@@ -10,11 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -28,6 +31,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.sim.SimContracts;
 
 class GovernanceContractTest {
     private static final Instant LATER = Instant.ofEpochMilli(1_700_010_000_000L);
@@ -68,13 +72,13 @@ class GovernanceContractTest {
         }
     }
 
-    private void propose(int governor, Change... changes) throws ContractRevert {
+    private void propose(int governor, Call<?>... changes) throws ContractRevert {
         proposeAt(0, governor, changes);
     }
 
-    private void proposeAt(long height, int governor, Change... changes) throws ContractRevert {
+    private void proposeAt(long height, int governor, Call<?>... changes) throws ContractRevert {
         long epoch = status().inForce(bench.nextHeight()).epoch();
-        Proposal wanted = new Proposal(epoch, height, LATER, List.of(changes), "because", List.of());
+        Proposal wanted = new Proposal(epoch, height, LATER, encoded(changes), "because", List.of());
         proposal = bench.call(governors.get(governor), new GovernanceContract.Propose(wanted));
     }
 
@@ -129,7 +133,7 @@ class GovernanceContractTest {
 
     @Test
     void nothingIsDecidedBetweenADecisionAndItsBoundary() throws ContractRevert {
-        proposeAt(bench.nextHeight() + 5, 0, settings(7));
+        propose(0, settings(7));
         approve(1, 0);
         approve(2, 0);
         assertRefused(GovernanceContract.ChangeUnderWay.class, () -> propose(0, settings(8)));
@@ -148,15 +152,18 @@ class GovernanceContractTest {
         GovernanceContract.Execute call = new GovernanceContract.Execute(governors.get(0), proposal);
         AccountId anybody = AccountCodec.idOf(MockSigner.numbered(77).publicKey());
         assertRefused(GovernanceContract.NotDecided.class, () -> bench.call(anybody, call));
-        bench.skip(40);
+        assertThat(bench.query(new GovernanceContract.Due(bench.now(), height - 1)))
+                .isEmpty();
+        assertThat(bench.query(new GovernanceContract.Due(bench.now(), height))).containsExactly(call);
+        bench.skip(height - bench.nextHeight());
         bench.call(anybody, call);
-        assertThat(status().scheduled().orElseThrow().boundary()).isEqualTo(height);
+        assertThat(status().scheduled().orElseThrow().boundary()).isEqualTo(height + 1);
     }
 
     @Test
     void onlyGovernorsProposeAndApprove() throws ContractRevert {
         AccountId stranger = AccountCodec.idOf(MockSigner.numbered(77).publicKey());
-        Proposal wanted = Proposal.of(0, LATER, settings(7));
+        Proposal wanted = Proposal.of(0, LATER, encoded(settings(7)));
         assertRefused(
                 GovernanceContract.NotAGovernor.class,
                 () -> bench.call(stranger, new GovernanceContract.Propose(wanted)));
@@ -238,7 +245,7 @@ class GovernanceContractTest {
 
     @Test
     void aProposalOfAnotherEpochOrOfThePastOpensNoDoors() {
-        Proposal wanted = Proposal.of(3, LATER, settings(7));
+        Proposal wanted = Proposal.of(3, LATER, encoded(settings(7)));
         assertThat(wanted.isAlive(3, LATER)).isTrue();
         assertThat(wanted.isAlive(3, LATER.plusMillis(1))).isFalse();
         assertThat(wanted.isAlive(4, LATER)).isFalse();
@@ -266,9 +273,10 @@ class GovernanceContractTest {
         for (Change change : List.of(settings(9), new Change.AddValidator(validator(4)))) {
             assertRefused(
                     GovernanceContract.ImpossibleChange.class,
-                    () -> strict.call(governors.get(0), new GovernanceContract.Propose(Proposal.of(0, LATER, change))));
+                    () -> strict.call(
+                            governors.get(0), new GovernanceContract.Propose(Proposal.of(0, LATER, encoded(change)))));
         }
-        strict.call(governors.get(0), new GovernanceContract.Propose(Proposal.of(0, LATER, settings(8))));
+        strict.call(governors.get(0), new GovernanceContract.Propose(Proposal.of(0, LATER, encoded(settings(8)))));
     }
 
     @Test
@@ -337,13 +345,13 @@ class GovernanceContractTest {
         assertThat(others.warnings()).containsExactly(new MembershipPreview.Warning.DependsOnNewcomers(2, 3));
     }
 
-    private static Change call(Call<?> call) {
-        return Change.CallContract.of(new AccessContract().records(), call);
+    private static List<EncodedCall> encoded(Call<?>... calls) {
+        return Stream.of(calls).map(SimContracts::encode).toList();
     }
 
-    private static Change grant(AccountId account) {
-        return call(new AccessContract.Grant(
-                new AccessContract.Holder("payer", account, "delft"), AccessContract.Terms.UNLIMITED));
+    private static Call<?> grant(AccountId account) {
+        return new AccessContract.Grant(
+                new AccessContract.Holder("payer", account, "delft"), AccessContract.Terms.UNLIMITED);
     }
 
     private List<AccessContract.Held> payers() throws ContractRevert {
@@ -374,10 +382,14 @@ class GovernanceContractTest {
     @Test
     void callsTakeEffectAllOrNone() throws ContractRevert {
         AccountId common = GovernanceContract.ACCOUNT;
-        propose(0, grant(common), call(new AccessContract.SetAdminRole("payer", "chief")), grant(governors.get(1)));
+        propose(0, grant(common), settings(7), new AccessContract.Renounce("root", ""), grant(governors.get(1)));
         approve(1, 0);
         approve(2, 0);
-        assertRefused(AccessContract.MissingRole.class, this::executeByAnybody);
+        assertThat(bench.events())
+                .containsExactly(
+                        new GovernanceContract.Approved(proposal),
+                        new GovernanceContract.Postponed(proposal, "access", "LastAdmin"));
+        assertRefused(AccessContract.LastAdmin.class, this::executeByAnybody);
         assertThat(payers()).isEmpty();
         assertThat(status().open().get(0).approvals()).hasSize(3);
         assertThat(status().scheduled()).isEmpty();
@@ -385,15 +397,43 @@ class GovernanceContractTest {
 
     @Test
     void callsOfNoContractAreRefused() throws ContractRevert {
-        assertThatThrownBy(() -> new Change.CallContract("governance", Bytes.EMPTY))
-                .isInstanceOf(IllegalArgumentException.class);
-        propose(0, new Change.CallContract("missing", Bytes.EMPTY));
+        assertRefused(GovernanceContract.ImpossibleChange.class, () -> propose(0, new GovernanceContract.Withdraw()));
+        for (String contract : List.of("missing", "access")) {
+            proposal = bench.call(
+                    governors.get(0),
+                    new GovernanceContract.Propose(
+                            Proposal.of(0, LATER, List.of(new EncodedCall(contract, Bytes.utf8("nonsense"))))));
+            approve(1, 0);
+            approve(2, 0);
+            assertThatExceptionOfType(ContractRevert.class)
+                    .isThrownBy(this::executeByAnybody)
+                    .extracting(ContractRevert::code)
+                    .isEqualTo(contract.equals("access") ? "malformed-call" : "unknown-contract");
+        }
+    }
+
+    @Test
+    void aGovernorAloneChangesNothing() {
+        for (Call<?> call : List.of(
+                settings(7), new GovernanceContract.ReplaceGovernor(governors.get(1), "me", bench.account("me")))) {
+            assertRefused(GovernanceContract.NeedsProposal.class, () -> bench.call(governors.get(0), call));
+        }
+    }
+
+    @Test
+    void theVotesOfAReplacedGovernorNoLongerCount() throws ContractRevert {
+        AccountId successor = bench.account("successor");
+        propose(1, settings(7));
+        approve(3, 1);
+        GovernanceContract.Approve earlier = new GovernanceContract.Approve(governors.get(1), proposal);
+        propose(0, new GovernanceContract.ReplaceGovernor(governors.get(3), "successor", successor));
         approve(1, 0);
         approve(2, 0);
-        assertRefused(GovernanceContract.UnknownContract.class, this::executeByAnybody);
-        propose(0, new Change.CallContract("access", Bytes.utf8("nonsense")));
-        approve(1, 0);
-        approve(2, 0);
-        assertThatThrownBy(this::executeByAnybody).hasMessageContaining("malformed-call");
+
+        assertRefused(GovernanceContract.NotAGovernor.class, () -> propose(3, settings(8)));
+        bench.call(successor, earlier);
+        assertThat(status().scheduled()).isEmpty();
+        bench.call(governors.get(0), earlier);
+        assertThat(status().scheduled()).isPresent();
     }
 }

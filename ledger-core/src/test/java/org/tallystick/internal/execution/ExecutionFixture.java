@@ -8,6 +8,7 @@ import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.state.StateReads;
@@ -15,7 +16,6 @@ import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.ContractRef;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
@@ -44,9 +44,10 @@ final class ExecutionFixture {
                 MerkleFrontier.EMPTY,
                 store,
                 new EpochInfo(new LedgerConfig(new Generators(2).validators(0, 4), parameters), 0),
+                Versions.NONE,
                 hashes);
-        List<ContractRef> named = List.of(new ContractRef(contract.id(), contract.version()));
-        return new Execution(ContractRegistry.select(named, List.of(contract), verifier), parent, NOW);
+
+        return new Execution(ContractSet.of(List.of(contract), verifier), parent, NOW);
     }
 
     /** An account's first call. */

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.EncodedReceipts;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -36,6 +37,7 @@ class PendingKeyFilterTest {
             MerkleFrontier.EMPTY,
             stored::get,
             new EpochInfo(new LedgerConfig(new Generators(2).validators(0, 4), Parameters.DEFAULT), 0),
+            Versions.NONE,
             height -> Hash.ZERO);
 
     /** A block, and what its state must hold. */

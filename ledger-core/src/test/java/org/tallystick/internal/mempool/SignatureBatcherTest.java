@@ -20,7 +20,7 @@ import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
@@ -37,12 +37,8 @@ class SignatureBatcherTest {
     private final List<Integer> batches = new ArrayList<>();
     private final Deque<Runnable> workers = new ArrayDeque<>();
     private final List<String> log = new ArrayList<>();
-    private final TransactionValidator checks = new TransactionValidator(
-            CHAIN,
-            () -> Parameters.DEFAULT,
-            ContractRegistry.select(List.of(), List.of(), new Counting()),
-            new Counting(),
-            1);
+    private final TransactionValidator checks =
+            new TransactionValidator(CHAIN, () -> Parameters.DEFAULT, () -> ContractSet.NONE, new Counting(), 1);
     private final SignatureBatcher queue = new SignatureBatcher(workers::add, 2, checks);
 
     @Test

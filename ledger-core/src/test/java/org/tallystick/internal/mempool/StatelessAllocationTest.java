@@ -16,9 +16,8 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.execution.ContractRegistry;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractRef;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
@@ -72,15 +71,8 @@ class StatelessAllocationTest {
     }
 
     private static TransactionValidator checks(Ed25519Verifier verifier) {
-        return new TransactionValidator(
-                Hash.ZERO,
-                () -> Parameters.DEFAULT,
-                ContractRegistry.select(
-                        List.of(new ContractRef(TokenContract.ID, TokenContract.VERSION)),
-                        List.of(new TokenContract()),
-                        verifier),
-                verifier,
-                1);
+        ContractSet contracts = ContractSet.of(List.of(new TokenContract()), verifier);
+        return new TransactionValidator(Hash.ZERO, () -> Parameters.DEFAULT, () -> contracts, verifier, 1);
     }
 
     private void checkNextPart() {

@@ -28,7 +28,7 @@ import org.tallystick.spi.runtime.SystemRuntime;
 @Timeout(30)
 class HealthWatchTest {
     private static final Health WELL =
-            new Health.Running(Health.Role.VALIDATOR, List.of(), StoreDamage.NONE, Optional.empty());
+            new Health.Running(Health.Role.VALIDATOR, List.of(), StoreDamage.NONE, Optional.empty(), List.of());
     private static final Health STALLED = new Health.Stalled(new StallReport.NoPeers(List.of()));
 
     private final SystemRuntime runtime = new SystemRuntime("watched", (thread, thrown) -> {});

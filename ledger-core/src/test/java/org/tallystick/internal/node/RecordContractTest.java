@@ -153,7 +153,7 @@ class RecordContractTest {
     @Test
     void whatDidNotBecomeFinalIsNoRevert() {
         var unknown = new SubmitResult.Indeterminate(Hash.ZERO, "the node was closed");
-        var result = new CallResult<>(unknown, new Bell.Ring(asset), ledger.records(Bell.Ring.class));
+        var result = new CallResult<>(unknown, new Bell.Ring(asset), ledger.records(Bell.Ring.class), ledger::records);
         assertThatExceptionOfType(SubmitException.class)
                 .isThrownBy(result::resultOrThrow)
                 .returns(unknown, SubmitException::result);

@@ -1,5 +1,6 @@
 package org.tallystick.testkit.sim;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.tallystick.api.Ledger;
@@ -16,22 +17,31 @@ import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /** The production node with a consensus engine. */
 public final class LedgerNodes implements SimNodes {
+    private static final TokenContract TOKENS = new TokenContract();
+
     private final SimEngine engine;
+    private final GovernanceContract governance;
     private final IntFunction<Contract<?>> tokens;
 
     /** Nodes with an engine, or with a spoilt one where the cluster says so. */
     public LedgerNodes(SimEngine engine) {
-        this(engine, machine -> new TokenContract());
+        this(engine, machine -> TOKENS);
     }
 
     /** The same, with the contract for tokens that each machine is to run, by its number. */
     public LedgerNodes(SimEngine engine, IntFunction<Contract<?>> tokens) {
         this.engine = engine;
         this.tokens = tokens;
+        this.governance =
+                new GovernanceContract(config -> engine.engine().require(config.validators(), config.parameters()));
     }
 
     @Override
     public Ledger open(Parts parts) {
+        List<Contract<?>> contracts = new ArrayList<>(List.of(tokens.apply(parts.machine()), governance));
+        SimContracts.further(parts.upToDate()).stream()
+                .filter(one -> parts.genesis().lists(one.id()))
+                .forEach(contracts::add);
         return SoloLedger.open(
                 new NodeConfig(
                         parts.genesis(),
@@ -40,7 +50,7 @@ public final class LedgerNodes implements SimNodes {
                         parts.storage(),
                         parts.transport(),
                         engineOf(parts),
-                        List.of(tokens.apply(parts.machine()), governance()),
+                        contracts,
                         parts.crypto().verifier(),
                         MempoolLimits.DEFAULT,
                         new SyncLimits(Long.MAX_VALUE), // every block is compared
@@ -64,10 +74,6 @@ public final class LedgerNodes implements SimNodes {
     @Override
     public boolean restsWhenIdle() {
         return engine.restsWhenIdle();
-    }
-
-    private GovernanceContract governance() {
-        return new GovernanceContract(config -> engine.engine().require(config.validators(), config.parameters()));
     }
 
     private ConsensusEngine engineOf(Parts parts) {

@@ -102,7 +102,8 @@ public record Scenario(
      * depends on the seed alone.
      */
     public static Scenario random(long seed, SimEngine engine) {
-        return withOutage(withChanges(withFaults(seed, engine), engine), engine);
+        Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Reach.VALIDATORS, 2);
+        return withOutage(withChanges(changed, engine, FaultType.Reach.RULES, 5), engine);
     }
 
     /** In every fourth scenario of an engine that bears it, an outage at last. */
@@ -155,11 +156,11 @@ public record Scenario(
                         .toList());
     }
 
-    /** In every third scenario of an engine that can follow them, some changes of the validators and parameters. */
-    private static Scenario withChanges(Scenario scenario, SimEngine engine) {
-        SplittableRandom chance = chance(scenario.seed(), 2);
+    /** In every third scenario of an engine that can follow them, some changes of one kind. */
+    private static Scenario withChanges(Scenario scenario, SimEngine engine, FaultType.Reach reach, int purpose) {
+        SplittableRandom chance = chance(scenario.seed(), purpose);
         List<FaultType> changes = FaultCatalogue.types().stream()
-                .filter(type -> type.reach() == FaultType.Reach.VALIDATORS && engine.bears(type))
+                .filter(type -> type.reach() == reach && engine.bears(type))
                 .toList();
         if (changes.isEmpty() || chance.nextInt(3) != 0) {
             return scenario;
@@ -249,7 +250,7 @@ public record Scenario(
         long stormHeight = 1 + chance.nextLong(heights - 4);
         int mayBeLost = maxFaulty - shape.faulty();
         List<FaultType> types = FaultCatalogue.types().stream()
-                .filter(type -> type.reach() != FaultType.Reach.VALIDATORS)
+                .filter(type -> !type.reach().isDecided())
                 .toList();
         List<SimFault> faults = new ArrayList<>();
         while (faults.size() < count) {

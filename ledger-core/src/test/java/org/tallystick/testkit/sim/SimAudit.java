@@ -34,6 +34,7 @@ final class SimAudit {
 
     private final SimCluster cluster;
     private final SimWorkload workload;
+    private final RulesAudit rules = new RulesAudit(this::violation);
     private final Map<Hash, Receipt> receipts = new HashMap<>(); // looked up, never iterated
     private final Map<List<Object>, Long> sequences = new HashMap<>(); // looked up, never iterated
     private final Map<List<Object>, Long> balances = new LinkedHashMap<>(); // asset, account → amount
@@ -116,11 +117,12 @@ final class SimAudit {
 
     /** The token contract again, in its simplest form. */
     private void apply(SignedTransaction transaction, Receipt receipt) {
-        if (!transaction.body().contract().equals(TokenContract.ID)) {
-            return; // the governors'
-        }
         Call<?> call;
         try {
+            if (!transaction.body().contract().equals(TokenContract.ID)) {
+                rules.check(transaction, receipt);
+                return;
+            }
             call = TOKEN.call(transaction.body().call());
         } catch (MalformedException e) {
             throw new IllegalStateException("the workload makes good calls", e);

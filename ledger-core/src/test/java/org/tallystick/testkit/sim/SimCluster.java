@@ -9,16 +9,10 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
-import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.Validator;
-import org.tallystick.model.ValidatorSet;
 
 /**
  * A cluster of nodes in one thread. Machines 0 to n−1 are the validators, then come observers, then twins: second
@@ -77,12 +71,17 @@ public final class SimCluster {
 
     /** A cluster whose every coincidence follows from the seed. */
     public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed) {
+        this(shape, crypto, nodes, seed, 0);
+    }
+
+    /** With {@code members} above 0 a closed network, in which that many clients' accounts are admitted. */
+    public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, int members) {
         this.shape = shape;
         this.crypto = crypto;
         this.nodes = nodes;
         this.chance = new SplittableRandom(seed);
         this.governorsSeed = ~seed;
-        this.genesis = genesis(shape, crypto);
+        this.genesis = SimGenesis.of(shape, crypto, members);
         boolean[] honest = new boolean[shape.machines()];
         for (int i = 0; i < honest.length; i++) {
             honest[i] = identityOf(i) == i && i >= shape.faulty();
@@ -103,37 +102,6 @@ public final class SimCluster {
     private int identityOf(int machine) {
         int others = shape.validators() + shape.observers();
         return machine < others ? machine : machine - others;
-    }
-
-    private static Genesis genesis(Shape shape, SimCrypto crypto) {
-        List<Validator> validators = new ArrayList<>();
-        for (int i = 0; i < shape.validators(); i++) {
-            NodeId node = new NodeId(SimCrypto.nodeKey(i).publicKey());
-            validators.add(new Validator("v" + i, crypto.validator(i).publicKey(), node));
-        }
-        List<NodeId> observers = new ArrayList<>();
-        for (int i = 0; i < shape.observers(); i++) {
-            observers.add(new NodeId(SimCrypto.nodeKey(shape.validators() + i).publicKey()));
-        }
-        Collections.sort(observers);
-        List<ContractRef> contracts = new ArrayList<>();
-        Optional<Governance> governance = Optional.empty();
-        if (shape.engine().equals("bft")) { // the others do not follow changes of their validators
-            contracts.add(new ContractRef(GovernanceContract.ID, GovernanceContract.VERSION));
-            governance = Optional.of(SimGovernors.governance(shape.validators(), crypto));
-        }
-        contracts.add(new ContractRef(TokenContract.ID, TokenContract.VERSION));
-        return new Genesis(
-                "simulation",
-                SimClock.EPOCH_MS - 1000,
-                shape.engine(),
-                new ValidatorSet(0, validators),
-                false,
-                observers,
-                shape.parameters(),
-                contracts,
-                List.of(),
-                governance);
     }
 
     /** Those who decide who validates; on a ledger that has governors. They want nothing at first. */
@@ -228,6 +196,7 @@ public final class SimCluster {
         return nodes.open(new SimNodes.Parts(
                 machine.number(),
                 checks.isHonest(machine.number()),
+                machine.isUpToDate(),
                 genesis,
                 SimCrypto.nodeKey(keys),
                 voteKeys(keys),
@@ -420,7 +389,7 @@ public final class SimCluster {
                         && failed.failure() instanceof Health.Failure.Diverged other
                         && other.what().equals("final block")) {
                     checks.diverged(other.height());
-                } else {
+                } else if (machine.isUpToDate() || !(failed.failure() instanceof Health.Failure.VersionMissing)) {
                     checks.violation("n" + machine.number() + " has failed: " + failed.failure());
                 }
             }

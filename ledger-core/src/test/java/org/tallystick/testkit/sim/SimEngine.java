@@ -66,7 +66,7 @@ public interface SimEngine {
 
     /** Whether the engine claims to bear a fault; one that it does not is left out of random scenarios. */
     default boolean bears(FaultType fault) {
-        return fault.reach() != FaultType.Reach.VALIDATORS || engine().supportsReconfiguration();
+        return !fault.reach().isDecided() || engine().supportsReconfiguration();
     }
 
     /** The nearest to a fault drawn that is within what the engine assumes of its network; for those that it bears. */

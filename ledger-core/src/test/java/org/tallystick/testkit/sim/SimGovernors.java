@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.GenesisCodec;
@@ -16,7 +17,8 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -26,6 +28,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
@@ -42,7 +45,7 @@ import org.tallystick.model.ValidatorSet;
  * the governance contract, by way of whichever node is up, and try again until it is in force.
  */
 public final class SimGovernors {
-    private static final ContractRecords CALLS = new GovernanceContract().records();
+
     private static final int FIRST_ACCOUNT = 1_000;
     private static final int FIRST_RECOVERY_KEY = 2_000;
     private static final int MAX_SIZE = 16;
@@ -53,7 +56,12 @@ public final class SimGovernors {
     @FunctionalInterface
     public interface Wish {
         /** The changes; none where the wish cannot be fulfilled, or is already. */
-        List<Change> changes(LedgerConfig inForce);
+        List<? extends Call<?>> changes(LedgerConfig inForce);
+
+        /** Whether a node shows it fulfilled; a wish that ends the epoch is fulfilled by that. */
+        default CompletableFuture<Boolean> isFulfilled(Ledger ledger) {
+            return CompletableFuture.completedFuture(false);
+        }
     }
 
     private final SimCluster cluster;
@@ -63,12 +71,15 @@ public final class SimGovernors {
     private final int threshold;
     private long epoch;
     private boolean running;
+    private long fulfilledAt; // nodes below this height do not know of the last wish
+    private final SimOperators operators;
 
     /** Governors that want nothing yet. */
     public SimGovernors(SimCluster cluster, long seed) {
         this.cluster = cluster;
         this.chance = new SplittableRandom(seed);
         this.chainId = GenesisCodec.chainId(cluster.genesis());
+        this.operators = new SimOperators(cluster, this, seed + 1);
         this.threshold = cluster.genesis().governance().orElseThrow().threshold();
     }
 
@@ -84,7 +95,8 @@ public final class SimGovernors {
         return new Governance(governors, count / 2 + 1, count / 2 + 1);
     }
 
-    private static Signer signer(SimCrypto crypto, int governor) {
+    /** The key of a governor. */
+    public static Signer signer(SimCrypto crypto, int governor) {
         return crypto.account(FIRST_ACCOUNT + governor);
     }
 
@@ -116,6 +128,11 @@ public final class SimGovernors {
             running = true;
             round();
         }
+    }
+
+    /** Those who run the nodes of a closed network, and keep its members and keys. */
+    public SimOperators operators() {
+        return operators;
     }
 
     /** How many wishes are not in force yet. */
@@ -174,15 +191,29 @@ public final class SimGovernors {
             wishes.remove();
             return;
         }
+        if (machine.ledger().head().height() < fulfilledAt
+                || machine.ledger().config().epoch() < epoch) {
+            return;
+        }
         SimRuntime life = machine.runtime();
-        life.enter(
-                SimTrace.Kind.SUBMIT,
-                machine.number(),
-                () -> machine.ledger().governance().status().whenComplete((status, fault) -> {
-                    if (fault == null && life.isAlive() && !wishes.isEmpty()) {
-                        act(machine, status.orElseThrow());
-                    }
-                }));
+        Wish wish = wishes.element();
+        life.enter(SimTrace.Kind.SUBMIT, machine.number(), () -> {
+            operators.work(machine);
+            machine.ledger()
+                    .governance()
+                    .status()
+                    .thenAcceptBoth(wish.isFulfilled(machine.ledger()), (status, fulfilled) -> {
+                        if (!life.isAlive() || !wish.equals(wishes.peek())) {
+                            return;
+                        }
+                        if (fulfilled) {
+                            fulfilledAt = machine.ledger().head().height();
+                            wishes.remove();
+                        } else {
+                            act(machine, status.orElseThrow());
+                        }
+                    });
+        });
     }
 
     /** Does what is missing, so far as this node knows. */
@@ -191,19 +222,23 @@ public final class SimGovernors {
         if (now.epoch() != epoch) {
             return;
         }
-        List<Change> changes = wishes.element().changes(now);
+        List<? extends Call<?>> changes = wishes.element().changes(now);
         if (changes.isEmpty()) {
             wishes.remove();
             return;
         }
+        if (changes.get(0) instanceof AccountsContract.ChangeKeys) {
+            operators.sendAsClerk(machine, 0, changes.get(0));
+            return;
+        }
+        List<EncodedCall> calls = changes.stream().map(SimContracts::encode).toList();
         Instant time = machine.ledger().head().timestamp();
         Optional<OpenProposal> open = status.open().stream()
                 .filter(candidate -> candidate.proposal().isAlive(epoch, time)
-                        && candidate.proposal().changes().equals(changes))
+                        && candidate.proposal().calls().equals(calls))
                 .findFirst();
         if (open.isEmpty()) {
-            Proposal proposal =
-                    Proposal.of(epoch, Instant.ofEpochMilli(now() + LIFETIME_MS), changes.toArray(new Change[0]));
+            Proposal proposal = Proposal.of(epoch, Instant.ofEpochMilli(now() + LIFETIME_MS), calls);
             send(machine, 0, new GovernanceContract.Propose(proposal));
             return;
         }
@@ -218,8 +253,16 @@ public final class SimGovernors {
             }
         }
         if (open.get().isApproved(status.governance())) {
-            ConfigChanges.newcomers(now, ConfigChanges.apply(now, changes))
+            ConfigChanges.newcomers(
+                            now, ConfigChanges.apply(now, open.get().proposal().changes()))
                     .forEach(newcomer -> ready(machine, newcomer));
+            if (open.get().proposal().changes().isEmpty()) {
+                send(
+                        machine,
+                        0,
+                        new GovernanceContract.Execute(
+                                open.get().proposer(), open.get().id()));
+            }
         }
     }
 
@@ -240,15 +283,19 @@ public final class SimGovernors {
 
     private void send(SimMachine machine, int governor, Call<?> call) {
         Signer signer = signer(cluster.crypto(), governor);
-        AccountId account = SimClient.accountId(signer);
+        send(machine, SimClient.accountId(signer), signer, 0, call);
+    }
+
+    void send(SimMachine machine, AccountId account, Signer signer, int lane, Call<?> call) {
+        EncodedCall encoded = SimContracts.encode(call);
         Ledger ledger = machine.ledger();
         SimRuntime life = machine.runtime();
-        ledger.nextSequence(account, 0).whenComplete((sequence, fault) -> {
+        ledger.nextSequence(account, lane).whenComplete((sequence, fault) -> {
             if (fault == null && life.isAlive()) {
                 Transaction body = Transaction.builder(chainId, account)
-                        .place(0, sequence)
+                        .place(lane, sequence)
                         .validUntil(Instant.ofEpochMilli(now() + LIFETIME_MS))
-                        .call(GovernanceContract.ID, CALLS.encode(call))
+                        .call(new ContractId(encoded.contract()), encoded.call())
                         .build();
                 ledger.submit(TransactionCodec.sign(body, List.of(signer)));
             }

@@ -4,6 +4,7 @@ import org.tallystick.api.Ledger;
 
 /** A machine of the cluster: disk and clock, which stay, and the node that runs on it now, if one does. */
 public final class SimMachine {
+    private boolean upToDate = true;
     private final int number;
     private final int identity;
     private final SimDisk disk;
@@ -90,5 +91,14 @@ public final class SimMachine {
         disk.release();
         runtime = null;
         ledger = null;
+    }
+
+    /** Sets whether the nodes that start here from now on have all versions of the contracts. */
+    public void setUpToDate(boolean value) {
+        upToDate = value;
+    }
+
+    boolean isUpToDate() {
+        return upToDate;
     }
 }

@@ -36,6 +36,7 @@ public interface SimNodes {
      *
      * @param machine its number
      * @param honest whether nobody else has its keys
+     * @param upToDate whether it has all versions of the contracts
      * @param genesis the ledger
      * @param nodeKey names it on the network
      * @param voteKeys sign its votes, whichever the ledger lists for it
@@ -49,6 +50,7 @@ public interface SimNodes {
     record Parts(
             int machine,
             boolean honest,
+            boolean upToDate,
             Genesis genesis,
             PrivateKey nodeKey,
             List<Signer> voteKeys,

@@ -6,6 +6,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Event;
+import org.tallystick.testkit.sim.fault.FaultCatalogue;
+import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
  * Plays one scenario to its end. First the chain grows while faults come and go. Then everything is healed, and the
@@ -63,7 +65,13 @@ public final class SimRun {
     private SimRun(Scenario scenario, SimCrypto crypto, SimNodes nodes) {
         this.scenario = scenario;
         SplittableRandom chance = new SplittableRandom(scenario.seed());
-        cluster = new SimCluster(scenario.shape(), crypto, nodes, chance.nextLong());
+        boolean closed = scenario.faults().stream()
+                .anyMatch(one -> FaultCatalogue.type(one.fault().name()).reach() == FaultType.Reach.RULES);
+        cluster = new SimCluster(
+                scenario.shape(), crypto, nodes, chance.nextLong(), closed ? scenario.accounts() + 1 : 0);
+        scenario.faults().stream()
+                .filter(one -> one.fault().name().equals("upgrade-contract") && cluster.isHonest(one.machine()))
+                .forEach(one -> cluster.machine(one.machine()).setUpToDate(false));
         workload = new SimWorkload(cluster, scenario.accounts(), scenario.lanes(), scenario.pause(), chance.nextLong());
         if (scenario.rogue()) {
             workload.addRogue(cluster, ROGUE_PAUSE, chance.nextLong());
@@ -213,6 +221,7 @@ public final class SimRun {
     }
 
     private boolean recover() {
+        cluster.machines().forEach(machine -> SimOperators.install(cluster, machine));
         faults.healAll();
         scenario.outage().ifPresent(this::suffer);
         long healed = cluster.scheduler().now();
@@ -246,7 +255,7 @@ public final class SimRun {
                         patience)
                 || violation("LIVENESS: " + cluster.running().size() + " nodes do not come to rest: " + heads()
                         + (workload.isIdle() ? "" : ", transactions without an outcome")
-                        + (cluster.areWishesDone() ? "" : ", changes of validators that do not come into force"));
+                        + (cluster.areWishesDone() ? "" : ", decisions that do not come into force"));
     }
 
     private boolean sameHead() {

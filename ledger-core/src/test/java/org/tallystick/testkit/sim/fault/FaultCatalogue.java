@@ -2,7 +2,9 @@ package org.tallystick.testkit.sim.fault;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.tallystick.testkit.sim.SimOperators;
 import org.tallystick.testkit.sim.fault.FaultType.Reach;
 import org.tallystick.testkit.sim.fault.MembershipChange.Kind;
 
@@ -42,7 +44,11 @@ public final class FaultCatalogue {
             change(Kind.REMOVE),
             change(Kind.REPLACE),
             change(Kind.ROTATE),
-            change(Kind.PARAMETERS));
+            change(Kind.PARAMETERS),
+            rules("upgrade-contract", SimOperators::upgradeContract),
+            rules("raise-protocol", SimOperators::raiseProtocol),
+            rules("change-members", SimOperators::changeMembers),
+            rules("change-keys", SimOperators::changeKeys));
 
     private FaultCatalogue() {}
 
@@ -52,6 +58,10 @@ public final class FaultCatalogue {
 
     private static FaultType costly(String name, Fault fault) {
         return new FaultType(name, Reach.MACHINE, true, 0, 0, 0, value -> fault);
+    }
+
+    private static FaultType rules(String name, Consumer<SimOperators> change) {
+        return plain(name, Reach.RULES, new RulesChange(name, change));
     }
 
     private static FaultType change(Kind kind) {

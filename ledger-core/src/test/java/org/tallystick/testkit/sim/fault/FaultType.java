@@ -31,7 +31,14 @@ public record FaultType(
         /** Everything. */
         CLUSTER,
         /** Who validates: no fault at all, but something that comes amid them. */
-        VALIDATORS
+        VALIDATORS,
+        /** Contracts, protocol, members or keys: no fault either. */
+        RULES;
+
+        /** Whether it needs governors. */
+        public boolean isDecided() {
+            return this == VALIDATORS || this == RULES;
+        }
     }
 
     /** Whether the fault has a number of its own. */

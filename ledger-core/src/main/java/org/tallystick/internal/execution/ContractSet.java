@@ -1,65 +1,50 @@
 package org.tallystick.internal.execution;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.codec.MalformedException;
+import java.util.stream.Collectors;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Statement;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.ContractRef;
 import org.tallystick.model.LedgerException;
-import org.tallystick.schema.ContractSchema;
 
-/** The contracts that the ledger lists, each in the version it names. Immutable. */
-public record ContractRegistry(
+/** The contracts that execute a block, each in one version. Immutable. */
+public record ContractSet(
         Map<ContractId, Contract<?>> byId, Map<Class<?>, RecordContract> byRecord, SignatureVerifier verifier) {
     /** Without contracts. */
-    public static final ContractRegistry NONE =
-            new ContractRegistry(Map.of(), Map.of(), (key, message, signature) -> false);
+    public static final ContractSet NONE = new ContractSet(Map.of(), Map.of(), (key, message, signature) -> false);
 
     private static final int MAX_TEXT = 200;
 
     /**
-     * Picks what the ledger lists from what the application has.
+     * One version of each contract.
      *
      * @param verifier checks signatures for contracts that ask
-     * @throws IllegalArgumentException naming every contract or version that is missing, or that was given twice
+     * @throws IllegalArgumentException when two have a record class in common
      */
-    public static ContractRegistry select(
-            List<ContractRef> listed, Collection<Contract<?>> available, SignatureVerifier verifier) {
-        Map<String, Contract<?>> have = new HashMap<>();
-        for (Contract<?> contract : available) {
-            if (have.put(name(contract.ref()), contract) != null) {
-                throw new IllegalArgumentException("contract " + name(contract.ref()) + " was given twice");
-            }
-        }
-        List<String> missing = listed.stream()
-                .map(ContractRegistry::name)
-                .filter(name -> !have.containsKey(name))
-                .toList();
-        if (!missing.isEmpty()) {
-            throw new IllegalArgumentException("this ledger runs contracts that this application does not have: "
-                    + String.join(", ", missing) + "; add them with LedgerBuilder.contract");
-        }
-        Map<ContractId, Contract<?>> picked = new HashMap<>();
+    public static ContractSet of(List<? extends Contract<?>> contracts, SignatureVerifier verifier) {
+        return new ContractSet(
+                contracts.stream().collect(Collectors.toUnmodifiableMap(Contract::id, contract -> contract)),
+                byRecord(contracts),
+                verifier);
+    }
+
+    /** Of several versions with a record the last one counts. */
+    static Map<Class<?>, RecordContract> byRecord(List<? extends Contract<?>> contracts) {
         Map<Class<?>, RecordContract> byRecord = new HashMap<>();
-        for (ContractRef ref : listed) {
-            Contract<?> contract = have.get(name(ref));
-            requireSameRecords(ref, contract);
-            picked.put(ref.id(), contract);
+        for (Contract<?> contract : contracts) {
             contract.asRecords().ifPresent(one -> {
                 for (Class<?> type : one.records().types()) {
                     RecordContract other = byRecord.put(type, one);
                     if (other != null
+                            && !other.id().equals(one.id())
                             && !Reason.class.isAssignableFrom(type)
                             && !Statement.class.isAssignableFrom(type)) {
                         throw new IllegalArgumentException("contracts " + other.id() + " and " + one.id()
@@ -68,27 +53,7 @@ public record ContractRegistry(
                 }
             });
         }
-        return new ContractRegistry(Map.copyOf(picked), Map.copyOf(byRecord), verifier);
-    }
-
-    /** Labels may differ: they are not executed. */
-    private static void requireSameRecords(ContractRef listed, Contract<?> contract) {
-        try {
-            if (listed.schema().size() > 0
-                    && !ContractSchema.parse(listed.schema().toUtf8())
-                            .withoutLabels()
-                            .equals(ContractSchema.parse(contract.ref().schema().toUtf8())
-                                    .withoutLabels())) {
-                throw new IllegalArgumentException("contract " + name(listed)
-                        + " has other records here than on the ledger; a change needs a new version");
-            }
-        } catch (MalformedException e) {
-            throw new IllegalArgumentException("the schema of contract " + name(listed) + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static String name(ContractRef ref) {
-        return ref.id() + " version " + ref.version();
+        return Map.copyOf(byRecord);
     }
 
     /**
@@ -109,9 +74,8 @@ public record ContractRegistry(
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** Whether the ledger has governors. */
-    boolean areGoverned() {
-        return byId.containsKey(GovernanceContract.ID);
+    boolean has(ContractId id) {
+        return byId.containsKey(id);
     }
 
     /** Describes what a contract threw. Short, as nodes remember it and a caller may decide on its text; never throws. */
@@ -135,9 +99,7 @@ public record ContractRegistry(
         try {
             decoded = contract.decode(call);
         } catch (ContractRevert rejection) {
-            // Errors in the bytes are reported on submission. Here it would become part of the receipt, and a text
-            // that
-            // was reworded would part the ledger.
+            // Submission reports what is wrong with the bytes; a receipt has the code alone.
             throw new ContractRevert(rejection.code(), "the call cannot be read");
         }
         context.requireRunning(decoded);

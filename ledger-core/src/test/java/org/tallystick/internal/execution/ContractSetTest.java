@@ -13,7 +13,7 @@ import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.MockVerifier;
 
 /** A record belongs to one contract of a ledger, also when contracts have a class in common. */
-class ContractRegistryTest {
+class ContractSetTest {
     /** What two contracts have in common. */
     abstract static class Purse extends RecordContract {
         record Pay(long amount) implements Call<Void> {}
@@ -41,10 +41,7 @@ class ContractRegistryTest {
     @Test
     void aCallThatTwoContractsTakeIsRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ContractRegistry.select(
-                        List.of(new Mine().ref(), new Yours().ref()),
-                        List.of(new Mine(), new Yours()),
-                        new MockVerifier()))
+                .isThrownBy(() -> ContractSet.of(List.of(new Mine(), new Yours()), new MockVerifier()))
                 .withMessageContaining("contracts mine and yours both have the record");
     }
 

@@ -1,0 +1,25 @@
+package org.tallystick.api;
+
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Query;
+
+/**
+ * Makes the calls that have become due, such as at the end of a term: nothing happens on a ledger by itself.
+ *
+ * <p>The contract says what is due, with a query that answers with calls, and reverts a call that is no longer due. So each takes
+ * effect once, however many nodes run a keeper. A call that stays due is made again after pauses that double, up to an hour.
+ */
+public interface Keeper extends AutoCloseable {
+    /** Names the query for what is due; usually its constructor, as in {@code Entitlement.Due::new}. */
+    @FunctionalInterface
+    interface Agenda {
+        /** The query for the calls that are due at a time of the ledger. May block. */
+        Query<? extends List<? extends Call<?>>> dueAt(Instant now);
+    }
+
+    /** Makes no further calls; those under way are still reported. Idempotent. Closing the ledger does the same. */
+    @Override
+    void close();
+}

@@ -1,0 +1,74 @@
+package org.tallystick.api;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.contract.governance.MembershipPreview;
+import org.tallystick.contract.governance.Proposal;
+
+/**
+ * What the calls of a proposal would do, found by running them on a state that is then thrown away.
+ *
+ * @param proposal what was run
+ * @param time the block's time that the calls saw
+ * @param language of the texts
+ * @param sentences each call in words, from the label of its record
+ * @param obstacle why the calls would have no effect; empty when all succeed
+ * @param changes the values that would change, in the order of their paths
+ * @param validators quorum and fault tolerance before and after, if validators or parameters would change
+ */
+public record Preview(
+        Proposal proposal,
+        Instant time,
+        Locale language,
+        List<String> sentences,
+        Optional<String> obstacle,
+        List<ValueChange> changes,
+        Optional<MembershipPreview> validators) {
+    /** Copies the lists. */
+    public Preview {
+        sentences = List.copyOf(sentences);
+        changes = List.copyOf(changes);
+    }
+
+    /**
+     * A value of the state, or an item of a list in it.
+     *
+     * @param path contract, table, key and field, such as {@code governance.decided.parameters.maxLanes}
+     * @param before empty when it is added
+     * @param after empty when it is removed
+     */
+    public record ValueChange(String path, Optional<String> before, Optional<String> after) {
+        @Override
+        public String toString() {
+            return path + ": " + before.orElse("none") + " -> " + after.orElse("none");
+        }
+    }
+
+    /** The difference from an earlier preview: a line with "- " for each effect that is gone, with "+ " for each new one. */
+    public List<String> since(Preview earlier) {
+        List<String> then = earlier.effects();
+        List<String> now = effects();
+        return Stream.concat(
+                        then.stream().filter(line -> !now.contains(line)).map(line -> "- " + line),
+                        now.stream().filter(line -> !then.contains(line)).map(line -> "+ " + line))
+                .toList();
+    }
+
+    private List<String> effects() {
+        return Stream.concat(obstacle.stream(), changes.stream().map(ValueChange::toString))
+                .toList();
+    }
+
+    /** The sentences, the obstacle or the changes, and the warnings, each on a line. */
+    @Override
+    public String toString() {
+        List<String> lines = new ArrayList<>(sentences);
+        effects().forEach(effect -> lines.add("  " + effect));
+        validators.ifPresent(preview -> preview.warnings().forEach(warning -> lines.add("! " + warning.message())));
+        return String.join("\n", lines);
+    }
+}

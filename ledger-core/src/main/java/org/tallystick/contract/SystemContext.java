@@ -1,0 +1,25 @@
+package org.tallystick.contract;
+
+import java.util.List;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.LedgerConfig;
+
+/** What the built-in contracts may do beyond a {@link CallContext}. Changes by any other contract fail its call. */
+public interface SystemContext extends CallContext {
+    /** The validators and parameters of this block. */
+    LedgerConfig config();
+
+    /** The validators and parameters that were decided last; those of {@link #config} unless a change is under way. */
+    LedgerConfig decidedConfig();
+
+    /** Replaces the keys of an account; for the contract {@code accounts}. */
+    void setAccount(AccountId account, AccountRecord keys);
+
+    /**
+     * Makes calls with the governors as their sender; for the contract {@code governance}.
+     *
+     * @throws ContractRevert when one reverts; none has an effect then
+     */
+    void callAll(List<EncodedCall> calls) throws ContractRevert;
+}

@@ -1,0 +1,234 @@
+package org.tallystick.contract.members;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Label;
+import org.tallystick.contract.Published;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateValue;
+import org.tallystick.contract.SystemContext;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.Directory.Organisation;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+
+/**
+ * The built-in contract that admits and removes organisations, their nodes and their accounts. On a ledger that lists it only
+ * admitted accounts and the governors write, and unless the network is hybrid only admitted nodes connect.
+ *
+ * <p>Its calls need the role {@link #GATEKEEPER}: for everywhere to admit or remove an organisation, else for the
+ * organisation. The governors can make each of them in a proposal.
+ */
+public final class MembersContract extends RecordContract {
+    /** The name under which a genesis lists it. */
+    public static final ContractId ID = Genesis.MEMBERS_CONTRACT;
+
+    /** The version of this behaviour. */
+    public static final int VERSION = 1;
+
+    /** The role that admits and removes. Its scope is the name of an organisation, or everywhere. */
+    public static final String GATEKEEPER = "gatekeeper";
+
+    private static final int MAX_ORGANISATIONS = 400;
+    private static final int MAX_NODES_EACH = 32;
+
+    /** Admits an organisation, without nodes and accounts. Nothing changes if it is a member. */
+    @Label(in = "en", value = "Admit the organisation {name}.")
+    @Label(in = "nl", value = "Laat de organisatie {name} toe.")
+    public record AdmitOrganisation(@Published @MaxBytes(64) String name) implements Call<Void> {
+        /** Rejects a name that is empty or has a '/'. */
+        public AdmitOrganisation {
+            if (name.isEmpty() || name.contains("/")) {
+                throw new IllegalArgumentException("an organisation has a name without '/', not \"" + name + "\"");
+            }
+        }
+    }
+
+    /** Removes an organisation with all its nodes and accounts. */
+    @Label(in = "en", value = "Remove the organisation {name}, with its nodes and accounts.")
+    @Label(in = "nl", value = "Verwijder de organisatie {name}, met haar nodes en accounts.")
+    public record RemoveOrganisation(@MaxBytes(64) String name) implements Call<Void> {}
+
+    /** Lets a node connect, and so read everything. */
+    @Label(in = "en", value = "Admit the node {node.key} of {organisation}.")
+    @Label(in = "nl", value = "Laat de node {node.key} van {organisation} toe.")
+    public record AdmitNode(@MaxBytes(64) String organisation, NodeId node) implements Call<Void> {}
+
+    /** Disconnects a node. */
+    @Label(in = "en", value = "Remove the node {node.key} of {organisation}.")
+    @Label(in = "nl", value = "Verwijder de node {node.key} van {organisation}.")
+    public record RemoveNode(@MaxBytes(64) String organisation, NodeId node) implements Call<Void> {}
+
+    /** Lets an account write. */
+    @Label(in = "en", value = "Admit the account {account} of {organisation}.")
+    @Label(in = "nl", value = "Laat het account {account} van {organisation} toe.")
+    public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {}
+
+    /** Ends an account's right to write; its pending calls are dropped. */
+    @Label(in = "en", value = "Remove the account {account} of {organisation}.")
+    @Label(in = "nl", value = "Verwijder het account {account} van {organisation}.")
+    public record RemoveAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {}
+
+    /** The organisations with their nodes. */
+    public record AllMembers() implements Query<Directory> {}
+
+    /** The organisation of an account; empty when the account is not admitted. */
+    public record OrganisationOf(AccountId account) implements Query<Optional<String>> {}
+
+    /** Reverts with {@link QuorumLost} unless enough of some validators' nodes are admitted. */
+    public record RequireQuorum(@MaxItems(400) List<NodeId> nodes, int quorum) implements Query<Void> {
+        /** For a set of validators. */
+        public RequireQuorum(ValidatorSet validators) {
+            this(validators.validators().stream().map(Validator::node).toList(), validators.quorum());
+        }
+    }
+
+    /** An organisation was admitted or removed. */
+    public record OrganisationChanged(@MaxBytes(64) String name, boolean admitted) implements Event {}
+
+    /** A node was admitted or removed. */
+    public record NodeChanged(@MaxBytes(64) String organisation, NodeId node, boolean admitted) implements Event {}
+
+    /** An account was admitted or removed. */
+    public record AccountChanged(@MaxBytes(64) String organisation, AccountId account, boolean admitted)
+            implements Event {}
+
+    /** No such organisation is admitted. */
+    @Label(in = "en", value = "The organisation {name} is not a member.")
+    @Label(in = "nl", value = "De organisatie {name} is geen lid.")
+    public record UnknownOrganisation(@MaxBytes(64) String name) implements Reason {}
+
+    /** The node or account is admitted for another organisation. */
+    @Label(in = "en", value = "This belongs to the organisation \"{name}\".")
+    @Label(in = "nl", value = "Dit hoort bij de organisatie \"{name}\".")
+    public record OtherOrganisation(@MaxBytes(64) String name) implements Reason {}
+
+    /** The node or account that is to be removed is not admitted. */
+    @Label(in = "en", value = "This node or account is not admitted.")
+    @Label(in = "nl", value = "Deze node of dit account is niet toegelaten.")
+    public record NotAMember() implements Reason {}
+
+    /** The ledger would stall. */
+    @Label(in = "en", value = "Only {admitted} validators would have an admitted node, and {quorum} must agree.")
+    @Label(in = "nl", value = "Slechts {admitted} validators hebben dan een toegelaten node; {quorum} zijn nodig.")
+    public record QuorumLost(int admitted, int quorum) implements Reason {}
+
+    /** The directory has no room. */
+    @Label(in = "en", value = "A ledger has at most 400 organisations with 32 nodes each, and 1,000 in all.")
+    @Label(in = "nl", value = "Een grootboek heeft hoogstens 400 organisaties met elk 32 nodes, en 1.000 in totaal.")
+    public record DirectoryFull() implements Reason {}
+
+    final StateValue<Directory> directory = value("directory", Directory.class);
+    final StateMap<Long, String> names = lookup("names", Long.class, String.class);
+    final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
+
+    /** Without state of its own. */
+    public MembersContract() {
+        super(ID.name(), VERSION);
+        act(AdmitOrganisation.class, this::admit);
+        act(RemoveOrganisation.class, this::remove);
+        act(AdmitNode.class, (call, context) -> setNode(context, call.organisation(), call.node(), true));
+        act(RemoveNode.class, (call, context) -> setNode(context, call.organisation(), call.node(), false));
+        act(AdmitAccount.class, (call, context) -> setAccount(context, call.organisation(), call.account(), true));
+        act(RemoveAccount.class, (call, context) -> setAccount(context, call.organisation(), call.account(), false));
+        query(AllMembers.class, (all, state) -> MembersState.directory(state));
+        query(OrganisationOf.class, (of, state) -> MembersState.organisationOf(state, of.account()));
+        query(RequireQuorum.class, (ask, state) -> {
+            requireQuorum(MembersState.directory(state), ask);
+            return null;
+        });
+    }
+
+    private static void requireGatekeeper(CallContext context, String scope) throws ContractRevert {
+        if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
+            context.requireRole(GATEKEEPER, scope, Amount.ZERO);
+        }
+    }
+
+    private static Organisation find(Directory all, String name) throws ContractRevert {
+        return all.find(name).orElseThrow(() -> new ContractRevert(new UnknownOrganisation(name)));
+    }
+
+    private void admit(AdmitOrganisation call, CallContext context) throws ContractRevert {
+        requireGatekeeper(context, AccessContract.EVERYWHERE);
+        Directory next = MembersState.directory(context).admit(call.name());
+        require(next.organisations().size() <= MAX_ORGANISATIONS, new DirectoryFull());
+        directory.set(context, next);
+        names.put(context, find(next, call.name()).number(), call.name());
+        context.emit(new OrganisationChanged(call.name(), true));
+    }
+
+    private void remove(RemoveOrganisation call, CallContext context) throws ContractRevert {
+        requireGatekeeper(context, AccessContract.EVERYWHERE);
+        Directory all = MembersState.directory(context);
+        names.remove(context, find(all, call.name()).number());
+        shrink((SystemContext) context, all.remove(call.name()));
+        context.emit(new OrganisationChanged(call.name(), false));
+    }
+
+    private void setNode(CallContext context, String name, NodeId node, boolean admitted) throws ContractRevert {
+        Directory all = MembersState.directory(context);
+        requireGatekeeper(context, find(all, name).name());
+        Optional<String> owner = all.organisations().stream()
+                .filter(one -> one.nodes().contains(node))
+                .map(Organisation::name)
+                .findFirst();
+        requireOwn(owner, name, admitted);
+        Directory next = all.withNode(name, node, admitted);
+        if (admitted) {
+            boolean fits = find(next, name).nodes().size() <= MAX_NODES_EACH
+                    && next.nodes().size() <= Genesis.MAX_MEMBER_NODES;
+            require(fits, new DirectoryFull());
+            directory.set(context, next);
+        } else {
+            shrink((SystemContext) context, next);
+        }
+        context.emit(new NodeChanged(name, node, admitted));
+    }
+
+    private void setAccount(CallContext context, String name, AccountId account, boolean admitted)
+            throws ContractRevert {
+        Organisation organisation = find(MembersState.directory(context), name);
+        requireGatekeeper(context, name);
+        requireOwn(MembersState.organisationOf(context, account), name, admitted);
+        if (admitted) {
+            accounts.put(context, account, organisation.number());
+        } else {
+            accounts.remove(context, account);
+        }
+        context.emit(new AccountChanged(name, account, admitted));
+    }
+
+    private static void requireOwn(Optional<String> owner, String name, boolean mayBeNew) throws ContractRevert {
+        require(mayBeNew || owner.isPresent(), new NotAMember());
+        require(owner.orElse(name).equals(name), new OtherOrganisation(owner.orElse(name)));
+    }
+
+    private void shrink(SystemContext context, Directory next) throws ContractRevert {
+        requireQuorum(next, new RequireQuorum(context.config().validators()));
+        requireQuorum(next, new RequireQuorum(context.decidedConfig().validators()));
+        directory.set(context, next);
+    }
+
+    private static void requireQuorum(Directory all, RequireQuorum of) throws ContractRevert {
+        int admitted = (int)
+                of.nodes().stream().filter(new TreeSet<>(all.nodes())::contains).count();
+        require(admitted >= of.quorum(), new QuorumLost(admitted, of.quorum()));
+    }
+}

@@ -1,0 +1,76 @@
+package org.tallystick.contract.registry;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+
+/**
+ * The contracts of a ledger after a block.
+ *
+ * @param inForce what executes the next block
+ * @param coming what is decided and not in force yet; at most one for a name
+ */
+public record Versions(List<InForce> inForce, List<Release> coming) {
+    /** Of a ledger without a registry, which keeps the contracts of its genesis. */
+    public static final Versions NONE = new Versions(List.of(), List.of());
+
+    /**
+     * A version in force.
+     *
+     * @param name the contract's id
+     * @param version from 1
+     * @param fingerprint as released; empty for a contract of the genesis
+     * @param since the height of the first block that it executes
+     */
+    public record InForce(String name, int version, Optional<Hash> fingerprint, long since) {}
+
+    /** Copies the lists. */
+    public Versions {
+        inForce = List.copyOf(inForce);
+        coming = List.copyOf(coming);
+    }
+
+    /** What a ledger begins with. */
+    public static Versions of(Genesis genesis) {
+        return new Versions(
+                genesis.contracts().stream()
+                        .map(listed -> new InForce(listed.id().name(), listed.version(), Optional.empty(), 1))
+                        .toList(),
+                List.of());
+    }
+
+    /** The version of a contract that is in force; 0 when the ledger has no such contract. */
+    public int versionOf(String name) {
+        return inForce.stream()
+                .filter(one -> one.name().equals(name))
+                .mapToInt(InForce::version)
+                .findFirst()
+                .orElse(0);
+    }
+
+    Optional<Release> next(String name) {
+        return coming.stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    Versions with(Release release) {
+        return new Versions(
+                inForce, Stream.concat(coming.stream(), Stream.of(release)).toList());
+    }
+
+    Versions without(Release release) {
+        return new Versions(
+                inForce, coming.stream().filter(one -> !one.equals(release)).toList());
+    }
+
+    Versions activate(Release release, long since) {
+        List<InForce> next = new ArrayList<>(inForce);
+        if (!release.isProtocol()) {
+            next.removeIf(one -> one.name().equals(release.name()));
+            next.add(new InForce(release.name(), release.version(), Optional.of(release.fingerprint()), since));
+        }
+        return new Versions(next, without(release).coming());
+    }
+}

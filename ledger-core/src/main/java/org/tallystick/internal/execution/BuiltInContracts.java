@@ -1,0 +1,26 @@
+package org.tallystick.internal.execution;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.token.TokenContract;
+
+/** The contracts of the library. They have no state of their own, so all nodes of a JVM share them. */
+public final class BuiltInContracts {
+    static final AccessContract ACCESS = new AccessContract();
+
+    private static final List<RecordContract> SHARED =
+            List.of(ACCESS, new AccountsContract(), new MembersContract(), new RegistryContract(), new TokenContract());
+
+    private BuiltInContracts() {}
+
+    /** All of them, with the governance contract that knows the ledger's engine. */
+    public static List<RecordContract> with(GovernanceContract governance) {
+        return Stream.concat(SHARED.stream(), Stream.of(governance)).toList();
+    }
+}

@@ -1,0 +1,77 @@
+package org.tallystick.internal.execution;
+
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.governance.ScheduledChange;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.ValidatorSet;
+
+/** The last step of a block: brings into force the releases that are due with the next one, and that a quorum carries. */
+final class ReleaseActivation {
+    private static final HashedKey VERSIONS = key(RegistryContract.ID, RegistryState.VERSIONS);
+
+    private ReleaseActivation() {}
+
+    /** The versions after a block that has made some changes. */
+    static Versions versions(BlockState parent, Map<HashedKey, Optional<Bytes>> changes) {
+        return changes.containsKey(VERSIONS) ? RegistryState.versions(key -> changes.get(VERSIONS)) : parent.versions();
+    }
+
+    static void apply(BlockState parent, StateOverlay block) {
+        long next = parent.height() + 2;
+        LedgerConfig config = parent.outlook().config();
+        StateReader registry = block.of(RegistryContract.ID);
+        for (Release release : versions(parent, block.changes()).coming()) {
+            long since = release.isProtocol() ? next + 1 : next; // an empty block ends the epoch first
+            if (release.height() <= since
+                    && RegistryState.progress(registry, release.name()).isEnough(config.validators())
+                    && staysInForce(config, block)) {
+                if (release.isProtocol()) {
+                    schedule(block, config, release.version(), next);
+                } else {
+                    StateKey schema = new StateKey(StateKeys.LEDGER, StateKeys.schema(new ContractId(release.name())));
+                    block.changes()
+                            .put(
+                                    HashedKey.of(schema),
+                                    RegistryState.schema(registry, release.name())
+                                            .filter(json -> json.size() > 0));
+                }
+                RegistryState.activate(registry, release, since)
+                        .forEach((key, value) -> block.changes().put(key(RegistryContract.ID, key), value));
+            }
+        }
+    }
+
+    /** A quorum of validators that are about to be replaced says nothing about those that will execute the version. */
+    private static boolean staysInForce(LedgerConfig config, StateReads block) {
+        return GovernanceState.decided(block.of(GovernanceContract.ID))
+                        .orElse(config)
+                        .epoch()
+                == config.epoch();
+    }
+
+    private static void schedule(StateOverlay block, LedgerConfig now, int protocol, long boundary) {
+        LedgerConfig next = new LedgerConfig(
+                new ValidatorSet(now.epoch() + 1, now.validators().validators()),
+                now.parameters().toBuilder().protocol(protocol).build());
+        GovernanceState.of(now, new ScheduledChange(boundary, next))
+                .forEach((key, value) -> block.put(key(GovernanceContract.ID, key), value));
+    }
+
+    private static HashedKey key(ContractId contract, Bytes key) {
+        return HashedKey.of(StateKey.of(contract, key));
+    }
+}

@@ -1,0 +1,149 @@
+package org.tallystick.internal.query;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.tallystick.api.Preview;
+import org.tallystick.api.Preview.ValueChange;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.governance.MembershipPreview;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.internal.chain.ChainView;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.Outcome;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.spi.storage.StorageException;
+
+/** Runs the calls of a proposal without effect, and describes them with the schemas of their contracts. May block. */
+record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
+    Preview make(Proposal proposal, Instant time) {
+        List<ValueChange> changes = new ArrayList<>();
+        Optional<MembershipPreview> validators = Optional.empty();
+        Optional<String> obstacle = Optional.empty();
+        try {
+            LedgerConfig config = view.head().outlook().config();
+            if (!proposal.isAlive(config.epoch(), time)) {
+                throw new IllegalArgumentException("the proposal is for another epoch, or its time is over");
+            }
+            validators = Optional.of(proposal.changes())
+                    .filter(all -> !all.isEmpty())
+                    .map(all -> MembershipPreview.of(config, all));
+            for (var change : Execution.dryRun(contracts, view.head(), view::state, time, proposal.calls())
+                    .entrySet()) {
+                describe(change.getKey(), change.getValue(), changes);
+            }
+        } catch (ContractRevert e) {
+            obstacle = Optional.of(describe(e));
+        } catch (StorageException e) {
+            throw e;
+        } catch (Throwable e) { // what a contract throws is no fault of the node
+            obstacle = Optional.of(ContractSet.describe(e));
+        }
+        changes.sort(Comparator.comparing(ValueChange::path));
+        return new Preview(
+                proposal,
+                time,
+                reader,
+                proposal.calls().stream().map(this::describe).toList(),
+                obstacle,
+                changes,
+                validators);
+    }
+
+    private Optional<ContractSchema> schema(String contract) {
+        return contracts
+                .find(new ContractId(contract))
+                .flatMap(Contract::asRecords)
+                .map(one -> one.records().schema());
+    }
+
+    private ContractSchema requireSchema(String contract) throws MalformedException {
+        return schema(contract).orElseThrow(() -> new MalformedException(contract + " has no records"));
+    }
+
+    private String describe(EncodedCall call) {
+        try {
+            ContractSchema schema = requireSchema(call.contract());
+            return schema.describe(new SchemaDecoder(schema).call(call.call()), reader.getLanguage());
+        } catch (MalformedException e) {
+            return call.contract() + ": " + call.call().toHex();
+        }
+    }
+
+    private String describe(ContractRevert revert) {
+        ContractId by = revert.contract().orElseThrow();
+        try {
+            return requireSchema(by.name())
+                    .describe(new Outcome.Reverted(by, revert.code(), revert.values()), reader.getLanguage());
+        } catch (MalformedException e) {
+            return by + ": " + revert.getMessage();
+        }
+    }
+
+    private void describe(HashedKey hashed, Optional<Bytes> after, List<ValueChange> changes)
+            throws MalformedException {
+        StateKey key = hashed.key();
+        Optional<Bytes> before = Optional.ofNullable(view.state(hashed));
+        Optional<SchemaDecoder> decoder = Optional.of(key.space())
+                .filter(space -> !space.isEmpty())
+                .flatMap(this::schema)
+                .map(SchemaDecoder::new);
+        if (decoder.isEmpty()) {
+            compare(key.space() + "." + key.key().toHex(), before.map(Bytes::toHex), after.map(Bytes::toHex), changes);
+            return;
+        }
+        Optional<SchemaDecoder.Entry> old = decoder.get().entry(key.key(), before);
+        if (old.isPresent()) { // else part of an index
+            String path = key.space() + "." + old.get().table().name()
+                    + (old.get().key() == null ? "" : "(" + old.get().key() + ")");
+            compare(
+                    path,
+                    old.get().value(),
+                    decoder.get().entry(key.key(), after).orElseThrow().value(),
+                    changes);
+        }
+    }
+
+    /** Goes down to the fields and items that differ. */
+    private static void compare(String path, Optional<?> before, Optional<?> after, List<ValueChange> changes) {
+        Object old = before.orElse(null);
+        Object now = after.orElse(null);
+        int found = changes.size();
+        if (old instanceof RecordValue one
+                && now instanceof RecordValue other
+                && one.type().equals(other.type())) {
+            for (int i = 0; i < one.values().size(); i++) {
+                compare(
+                        path + "." + one.type().fields().get(i).name(),
+                        Optional.of(one.values().get(i)),
+                        Optional.of(other.values().get(i)),
+                        changes);
+            }
+        } else if (old instanceof List<?> one && now instanceof List<?> other) {
+            one.stream()
+                    .filter(item -> !other.contains(item))
+                    .forEach(item -> compare(path, Optional.of(item), Optional.empty(), changes));
+            other.stream()
+                    .filter(item -> !one.contains(item))
+                    .forEach(item -> compare(path, Optional.empty(), Optional.of(item), changes));
+        }
+        if (changes.size() == found && !Objects.equals(old, now)) {
+            changes.add(new ValueChange(path, before.map(Object::toString), after.map(Object::toString)));
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package org.tallystick.testkit.sim;
+
+import org.tallystick.contract.Call;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateValue;
+
+/** A contract whose versions differ in every call, so that a node which executes the wrong one diverges at once. */
+public final class SimCounter extends RecordContract {
+    /** Adds the version's number to a sum, and answers with the version. */
+    public record Count() implements Call<Integer> {}
+
+    private final StateValue<Long> sum = value("sum", Long.class);
+
+    SimCounter(int version) {
+        super("counter", version);
+        call(Count.class, (count, context) -> {
+            sum.set(context, sum.get(context).orElse(0L) + version);
+            return version;
+        });
+    }
+}

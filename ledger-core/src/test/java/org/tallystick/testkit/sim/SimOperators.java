@@ -1,0 +1,147 @@
+package org.tallystick.testkit.sim;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+
+/**
+ * Upgrades, and changes of members and keys, in a simulated closed network. Meanwhile a clerk calls the counter with its old
+ * and new keys, whether it is admitted or not; {@link RulesAudit} checks which of these calls came into blocks.
+ */
+public final class SimOperators {
+    private static final int FIRST_KEY = 3_000;
+    private static final long LOOK = 500_000_000;
+
+    private final SimCluster cluster;
+    private final SimGovernors governors;
+    private final SplittableRandom chance;
+    private boolean watching;
+    private int version = 1;
+    private int key;
+
+    SimOperators(SimCluster cluster, SimGovernors governors, long seed) {
+        this.cluster = cluster;
+        this.governors = governors;
+        this.chance = new SplittableRandom(seed);
+    }
+
+    static Signer clerkKey(SimCrypto crypto, int number) {
+        return crypto.account(FIRST_KEY + number);
+    }
+
+    private AccountId clerk() {
+        return SimClient.accountId(clerkKey(cluster.crypto(), 0));
+    }
+
+    /** Releases the next version of the counter, for some blocks later. */
+    public void upgradeContract() {
+        if (version < SimContracts.LAST_VERSION) {
+            Release release = SimContracts.release(++version, cluster.checks().head() + chance.nextInt(12));
+            want(
+                    now -> List.of(release),
+                    new RegistryContract.AllVersions(),
+                    all -> all.versionOf(release.name()) == release.version());
+        }
+    }
+
+    /** Raises the protocol. */
+    public void raiseProtocol() {
+        governors.decide(now -> now.parameters().protocol() == 1 ? List.of(Release.protocol(2, 0)) : List.of());
+    }
+
+    /** Removes the clerk, and an observer if there is one, and admits them again. */
+    public void changeMembers() {
+        NodeId node =
+                cluster.nodeOf(cluster.shape().validators() + cluster.shape().observers() - 1);
+        Predicate<LedgerConfig> observes = now -> cluster.shape().observers() > 0
+                && now.validators().indexOf(node).isEmpty();
+        List<Call<?>> out =
+                List.of(new MembersContract.RemoveAccount("", clerk()), new MembersContract.RemoveNode("", node));
+        List<Call<?>> in =
+                List.of(new MembersContract.AdmitAccount("", clerk()), new MembersContract.AdmitNode("", node));
+        want(
+                now -> out.subList(0, observes.test(now) ? 2 : 1),
+                new MembersContract.OrganisationOf(clerk()),
+                Optional::isEmpty);
+        want(
+                now -> in.subList(0, observes.test(now) ? 2 : 1),
+                new MembersContract.OrganisationOf(clerk()),
+                Optional::isPresent);
+    }
+
+    /** The clerk changes to its other key. */
+    public void changeKeys() {
+        key = 1 - key;
+        AccountsContract.Keys keys = new AccountsContract.Keys(
+                List.of(clerkKey(cluster.crypto(), key).publicKey()), 1, List.of());
+        want(now -> List.of(new AccountsContract.ChangeKeys(keys)), new AccountsContract.KeysOf(clerk()), keys::equals);
+    }
+
+    private <R> void want(SimGovernors.Wish calls, Query<R> question, Predicate<R> fulfilled) {
+        if (!watching) {
+            watching = true;
+            watch();
+        }
+        governors.decide(new SimGovernors.Wish() {
+            @Override
+            public List<? extends Call<?>> changes(LedgerConfig inForce) {
+                return calls.changes(inForce);
+            }
+
+            @Override
+            public CompletableFuture<Boolean> isFulfilled(Ledger ledger) {
+                return ledger.query(question).thenApply(fulfilled::test);
+            }
+        });
+    }
+
+    /** Lets connections follow admissions, and installs a missing version: when a node has stopped for it, seldom before. */
+    private void watch() {
+        cluster.scheduler().after(LOOK, this::watch);
+        cluster.network().linksChanged(false);
+        for (SimMachine machine : cluster.running()) {
+            Health health = machine.isUpToDate() ? null : machine.ledger().health();
+            if ((health instanceof Health.Failed failed && failed.failure() instanceof Health.Failure.VersionMissing)
+                    || (health instanceof Health.Running running
+                            && !running.lacks().isEmpty()
+                            && chance.nextInt(20) == 0)) {
+                install(cluster, machine);
+                cluster.start(machine.number());
+            }
+        }
+    }
+
+    /** Stops the node of a machine that lacks versions, and installs them. */
+    static void install(SimCluster cluster, SimMachine machine) {
+        if (!machine.isUpToDate()) {
+            cluster.crash(machine.number());
+            machine.setUpToDate(true);
+        }
+    }
+
+    void work(SimMachine via) {
+        if (watching) {
+            sendAsClerk(via, 1 + chance.nextInt(3), new SimCounter.Count());
+        }
+    }
+
+    void sendAsClerk(SimMachine via, int lane, Call<?> call) {
+        for (int number = 0; number < 2; number++) {
+            governors.send(via, clerk(), clerkKey(cluster.crypto(), number), lane, call);
+        }
+    }
+}
