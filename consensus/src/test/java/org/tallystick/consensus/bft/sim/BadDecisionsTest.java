@@ -1,0 +1,265 @@
+package org.tallystick.consensus.bft.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
+import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.sim.SimCaller;
+import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimContracts;
+import org.tallystick.testkit.sim.SimCounter;
+import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.sim.SimDisk;
+import org.tallystick.testkit.sim.SimGovernors;
+
+/** Governors, gatekeepers, validators and delegates try what they must not. Around each call a node crashes and links break. */
+class BadDecisionsTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final String DONE = "done";
+
+    private final SimCluster cluster = new SimCluster(
+            new SimCluster.Shape(4, 0, 0, List.of(), Scenario.parameters(500, 2_000, 100), "bft"),
+            SimCrypto.MOCK,
+            SimRuns.nodes(),
+            17,
+            3);
+    private final SimCaller caller = new SimCaller(cluster);
+    private final SplittableRandom chance = new SplittableRandom(17);
+    private final Signer alice = SimCrypto.MOCK.account(0);
+    private final Signer bob = SimCrypto.MOCK.account(1);
+
+    private static AccountId id(Signer key) {
+        return AccountCodec.idOf(key.publicKey());
+    }
+
+    private static Signer governor(int number) {
+        return SimGovernors.signer(SimCrypto.MOCK, number);
+    }
+
+    private List<Receipt> amidFaults(Signer key, Call<?>... calls) {
+        cluster.startAll();
+        cluster.run(3 * SECOND);
+        int victim = chance.nextInt(4);
+        cluster.crashDuring(victim, SimDisk.Target.values()[chance.nextInt(2)], 0);
+        cluster.network().breakConnection((victim + 1) % 4, (victim + 2) % 4);
+        cluster.scheduler().after(4 * SECOND, cluster::startAll);
+        return caller.call(key, calls);
+    }
+
+    private static String outcome(Receipt receipt) {
+        return receipt.outcome() instanceof Outcome.Reverted reverted
+                ? reverted.code()
+                : receipt.succeeded() ? DONE : receipt.toString();
+    }
+
+    private String call(Signer key, Call<?> call) {
+        return outcome(amidFaults(key, call).get(0));
+    }
+
+    private GovernanceContract.Approve propose(int by, Call<?>... calls) {
+        Proposal proposal = Proposal.of(
+                0,
+                caller.now().plusSeconds(3_600),
+                Stream.of(calls).map(SimContracts::encode).toList());
+        return new GovernanceContract.Approve(
+                id(governor(by)),
+                amidFaults(governor(by), new GovernanceContract.Propose(proposal))
+                        .get(0)
+                        .transactionId());
+    }
+
+    /** Returns why the calls do not run, if so. */
+    private String approve(GovernanceContract.Approve approval) {
+        call(governor(2), approval);
+        boolean executed = amidFaults(governor(3), approval).get(0).events().stream()
+                .anyMatch(event -> event.name().equals("Executed"));
+        return executed ? DONE : call(alice, new GovernanceContract.Execute(approval.proposer(), approval.proposal()));
+    }
+
+    private void decide(Call<?>... calls) {
+        assertThat(approve(propose(0, calls))).isEqualTo(DONE);
+    }
+
+    private static AccessContract.Grant grant(String role, Signer to, String scope) {
+        return new AccessContract.Grant(new AccessContract.Holder(role, id(to), scope), AccessContract.Terms.UNLIMITED);
+    }
+
+    private List<AccessContract.Held> payers() {
+        return caller.query(new AccessContract.HoldersOf("payer", Optional.empty()));
+    }
+
+    private int counterVersion() {
+        cluster.run(20 * SECOND);
+        return caller.query(new RegistryContract.AllVersions()).versionOf("counter");
+    }
+
+    private void restart(int machine, boolean upToDate) {
+        cluster.crash(machine);
+        cluster.machine(machine).setUpToDate(upToDate);
+        cluster.start(machine);
+    }
+
+    @AfterEach
+    void allNodesAgree() {
+        cluster.run(30 * SECOND);
+        assertThat(cluster.checks().violations()).isEmpty();
+        assertThat(cluster.running().stream()
+                        .map(machine -> machine.ledger().head())
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @Test
+    void aGovernorWhoVotesTwiceCountsOnce() {
+        GovernanceContract.Approve approval = propose(0, grant("payer", alice, ""));
+        amidFaults(governor(1), approval, approval);
+        call(governor(0), approval);
+
+        assertThat(call(alice, new GovernanceContract.Execute(approval.proposer(), approval.proposal())))
+                .isEqualTo("NotDecided");
+        assertThat(payers()).isEmpty();
+    }
+
+    @Test
+    void aCallThatRevertsUndoesItsProposal() {
+        assertThat(approve(propose(0, grant("payer", alice, ""), SimContracts.release(1, 0))))
+                .isEqualTo("NotNewer");
+        assertThat(payers()).isEmpty();
+    }
+
+    @Test
+    void ofTwoProposalsThatExcludeEachOtherTheSecondWaits() {
+        GovernanceContract.Approve first = propose(0, SimContracts.release(2, 1_000));
+        GovernanceContract.Approve second = propose(1, SimContracts.release(3, 0));
+
+        assertThat(approve(first)).isEqualTo(DONE);
+        assertThat(approve(second)).isEqualTo("ReleaseUnderWay");
+        assertThat(counterVersion()).isEqualTo(1);
+        decide(new RegistryContract.CancelRelease("counter"));
+        assertThat(call(bob, new GovernanceContract.Execute(second.proposer(), second.proposal())))
+                .isEqualTo(DONE);
+        assertThat(counterVersion()).isEqualTo(3);
+    }
+
+    @Test
+    void aVersionThatAMinorityCarriesWaitsAndANodeThatLosesItTakesItsWordBack() {
+        restart(2, false);
+        restart(3, false);
+        decide(SimContracts.release(2, 0));
+        assertThat(counterVersion()).isEqualTo(1);
+        restart(1, false);
+        assertThat(counterVersion()).isEqualTo(1);
+        restart(2, true);
+        assertThat(counterVersion()).isEqualTo(1);
+        assertThat(call(alice, new RegistryContract.Announce(SimContracts.release(2, 0), true, Bytes.EMPTY)))
+                .isEqualTo("WrongSender");
+
+        restart(3, true);
+        assertThat(counterVersion()).isEqualTo(2);
+        assertThat(cluster.machine(1).ledger().health().toString()).contains("VersionMissing");
+        restart(1, true);
+        assertThat(call(alice, new SimCounter.Count())).isEqualTo(DONE);
+    }
+
+    @Test
+    void aVersionWithAnotherFingerprintIsNotAnnounced() {
+        Release carried = SimContracts.release(2, 0);
+        decide(new Release("counter", 2, Hash.ZERO, carried.schema(), 0));
+
+        assertThat(call(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(carried, true, Bytes.EMPTY)))
+                .isEqualTo("UnknownRelease");
+        assertThat(counterVersion()).isEqualTo(1);
+        assertThat(((Health.Running) cluster.running().get(0).ledger().health())
+                        .lacks()
+                        .get(0)
+                        .suggestion())
+                .contains("Version 2 of counter", "other code");
+    }
+
+    @Test
+    void neitherAGatekeeperNorTheGovernorsRemoveAQuorum() {
+        decide(grant(MembersContract.GATEKEEPER, alice, ""));
+        assertThat(call(alice, new MembersContract.RemoveOrganisation("v3"))).isEqualTo(DONE);
+
+        assertThat(call(alice, new MembersContract.RemoveNode("v2", cluster.nodeOf(2))))
+                .isEqualTo("QuorumLost");
+        assertThat(approve(propose(
+                        0,
+                        new Change.RemoveValidator(SimCrypto.MOCK.validator(0).publicKey()))))
+                .isEqualTo("QuorumLost");
+        amidFaults(
+                alice,
+                new MembersContract.AdmitOrganisation("v3"),
+                new MembersContract.AdmitNode("v3", cluster.nodeOf(3)));
+        cluster.run(10 * SECOND);
+        cluster.healNetwork();
+    }
+
+    @Test
+    void aRevokedRoleIsGoneWithinTheSameBlock() {
+        AccessContract.Grant gatekeeper = grant(MembersContract.GATEKEEPER, alice, "");
+        decide(grant(AccessContract.ROOT, alice, ""), gatekeeper);
+
+        List<Receipt> receipts = amidFaults(
+                alice,
+                new MembersContract.AdmitOrganisation("before"),
+                new AccessContract.Revoke(gatekeeper.holder()),
+                new MembersContract.AdmitOrganisation("after"));
+
+        assertThat(receipts.get(2).height()).isEqualTo(receipts.get(1).height());
+        assertThat(receipts).map(BadDecisionsTest::outcome).containsExactly(DONE, DONE, "MissingRole");
+    }
+
+    @Test
+    void theOwnerEndsARecoveryThatItDidNotAskFor() {
+        AccountsContract.Keys own = new AccountsContract.Keys(List.of(alice.publicKey()), 1, List.of(id(bob)));
+        AccountsContract.Keys stolen = new AccountsContract.Keys(List.of(bob.publicKey()), 1, List.of());
+        call(alice, new AccountsContract.ChangeKeys(own));
+        assertThat(call(bob, new AccountsContract.Recover(id(alice), stolen))).isEqualTo(DONE);
+        assertThat(call(bob, new AccountsContract.Complete(id(alice), stolen))).isEqualTo("NothingToComplete");
+        assertThat(call(alice, new AccountsContract.StopRecovery())).isEqualTo(DONE);
+
+        cluster.run(10 * SECOND);
+        IntStream.range(0, 4).forEach(cluster::crash);
+        cluster.run(AccountsContract.RECOVERY_DELAY.toNanos());
+
+        assertThat(call(bob, new AccountsContract.Complete(id(alice), stolen))).isEqualTo("NothingToComplete");
+        assertThat(caller.query(new AccountsContract.KeysOf(id(alice)))).isEqualTo(own);
+    }
+
+    @Test
+    void aStoppedContractIsStoppedForTheGovernorsToo() {
+        decide(grant(AccessContract.STOPPER, alice, "v0"), grant(AccessContract.STOPPER, bob, "v1"));
+        AccessContract.Halt halt =
+                new AccessContract.Halt("", "leak", caller.now().plusSeconds(3_600));
+        call(alice, new AccessContract.Stop(new AccessContract.Veto("counter", "v0"), halt));
+        call(bob, new AccessContract.Stop(new AccessContract.Veto("counter", "v1"), halt));
+
+        assertThat(call(alice, new SimCounter.Count())).isEqualTo("Stopped");
+        assertThat(approve(propose(0, new SimCounter.Count()))).isEqualTo("Stopped");
+        decide(new AccessContract.Resume(new AccessContract.Veto("counter", "v1")), new SimCounter.Count());
+    }
+}
