@@ -1,0 +1,479 @@
+package org.tallystick.examples.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Health;
+import org.tallystick.api.Keeper;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.api.TransactionStatus;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.entitlement.Entitlement;
+import org.tallystick.examples.entitlement.EntitlementRecords.Booking;
+import org.tallystick.examples.entitlement.EntitlementRecords.Consent;
+import org.tallystick.examples.entitlement.EntitlementRecords.Owner;
+import org.tallystick.examples.entitlement.EntitlementRecords.PaymentId;
+import org.tallystick.examples.entitlement.EntitlementRecords.Product;
+import org.tallystick.examples.entitlement.EntitlementRecords.Purchase;
+import org.tallystick.examples.entitlement.EntitlementRecords.Scheme;
+import org.tallystick.examples.entitlement.EntitlementRecords.State;
+import org.tallystick.examples.entitlement.EntitlementRecords.Terms;
+import org.tallystick.examples.upgrade.Visits;
+import org.tallystick.examples.upgrade.VisitsV2;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Transaction;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.Proof;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.testkit.TokenCalls;
+
+/** Decisions, upgrades, members, keys, stops and keepers over real sockets and disks. The documents quote this code. */
+@Timeout(120)
+class GovernedLedgerTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Scheme SCHEME = new Scheme("delft/sport/2027");
+
+    @TempDir
+    private Path directory;
+
+    private EmbeddedCluster cluster;
+
+    private void found(int validators, int observers, UnaryOperator<Genesis.Builder> genesis) {
+        cluster = new EmbeddedCluster(directory, validators, observers, 1, new BftEngine(), genesis);
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private static PrivateKey newKey() {
+        return PrivateKey.generate(new SecureRandom());
+    }
+
+    private static <R> R call(AccountClient account, Call<R> call) {
+        return account.call(call).join().resultOrThrow();
+    }
+
+    private static AccessContract.Grant grant(String role, AccountClient to, String scope) {
+        return new AccessContract.Grant(
+                new AccessContract.Holder(role, to.id(), scope), AccessContract.Terms.UNLIMITED);
+    }
+
+    private static Optional<Rejection.Reason> rejection(AccountClient account) {
+        SubmitResult result = account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)))
+                .join()
+                .submitted();
+        if (result instanceof SubmitResult.Rejected rejected) {
+            return Optional.of(rejected.rejection().reason());
+        }
+        result.resultOrThrow();
+        return Optional.empty();
+    }
+
+    /** Restarts nodes 0 and 1 with clocks that are ahead. */
+    private Ledger daysLater(int days) {
+        cluster.close();
+        for (int node = 0; node < 2; node++) {
+            cluster.start(
+                    node,
+                    builder -> builder.contract(new Entitlement())
+                            .clock(Clock.offset(Clock.systemUTC(), Duration.ofDays(days))));
+        }
+        return cluster.node(0);
+    }
+
+    @Test
+    void governorsSeeWhatAProposalDoesAndWhatHasChangedSince() throws Exception {
+        found(2, 0, genesis -> genesis);
+        Ledger ledger = cluster.start(0);
+        cluster.start(1);
+        AccountClient governor = ledger.account(cluster.governor(1));
+        AccountClient otherGovernor = ledger.account(cluster.governor(0));
+        AccountClient official = cluster.account(0);
+        Instant endOfYear = Instant.parse("2100-01-01T00:00:00Z");
+
+        Proposal proposal = ledger.governance()
+                .proposal(
+                        new AccessContract.Grant(
+                                new AccessContract.Holder("payer", official.id(), "delft/sport"),
+                                new AccessContract.Terms(Optional.of(endOfYear), Amount.of(50_000))),
+                        new Change.SetParameters(ledger.config().parameters().toBuilder()
+                                .maxLanes(64)
+                                .build()));
+        governor.call(new GovernanceContract.Propose(proposal)).get().resultOrThrow();
+
+        OpenProposal open =
+                ledger.governance().status().get().orElseThrow().open().get(0);
+        Preview seen =
+                ledger.governance().preview(open.proposal(), Locale.ENGLISH).get();
+        assertThat(seen.toString())
+                .contains("the role payer in \"delft/sport\"", "governance.decided.parameters.maxLanes: 1024 -> 64");
+        assertThat(ledger.governance()
+                        .preview(ledger.governance().proposal(Release.protocol(1, 0)), Locale.forLanguageTag("nl"))
+                        .get()
+                        .obstacle())
+                .contains("Versie 1 geldt al; een nieuwe versie moet hoger zijn.");
+        cluster.decide(grant("payer", official, "delft/sport"));
+
+        List<String> difference =
+                ledger.governance().approve(otherGovernor, open, seen).get();
+        assertThat(difference).anyMatch(line -> line.startsWith("+ access.holders") && line.endsWith("-> 50000"));
+        assertThat(ledger.governance().status().get().orElseThrow().open()).containsExactly(open);
+        assertThat(ledger.governance()
+                        .approve(
+                                otherGovernor,
+                                open,
+                                ledger.governance()
+                                        .preview(proposal, Locale.ENGLISH)
+                                        .get())
+                        .get())
+                .isEmpty();
+        await().atMost(PATIENCE)
+                .until(() -> cluster.node(1).config().parameters().maxLanes() == 64);
+        assertThat(cluster.node(1)
+                        .query(new AccessContract.RequireRole(
+                                official.id(),
+                                "payer",
+                                "delft/sport",
+                                Amount.of(50_001),
+                                ledger.head().timestamp())))
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("needs the role payer");
+    }
+
+    @Test
+    void aNodeWithoutTheNextVersionWarnsStopsAndGoesOnWithIt() throws Exception {
+        found(4, 1, genesis -> genesis.contract(new Visits().ref()));
+        IntStream.range(0, 3)
+                .forEach(node -> cluster.start(
+                        node, builder -> builder.contract(new Visits()).contract(new VisitsV2())));
+        Ledger late = cluster.start(3, builder -> builder.contract(new Visits()));
+        Ledger ledger = cluster.node(0);
+        AccountClient alice = cluster.account(0);
+        call(alice, new Visits.Visit(1));
+        long height = ledger.head().height() + 30;
+
+        Release release = ledger.governance().release(new VisitsV2(), height);
+        cluster.decide(release);
+        await().atMost(PATIENCE)
+                .until(() -> late.health() instanceof Health.Running running
+                        && !running.lacks().isEmpty()
+                        && running.lacks()
+                                .get(0)
+                                .suggestion()
+                                .startsWith("Version 2 of visits is needed from block " + height));
+        await().atMost(PATIENCE)
+                .until(() -> ledger.query(new RegistryContract.ProgressOf("visits"))
+                                .get()
+                                .carriers()
+                                .size()
+                        == 3);
+        assertThatThrownBy(() -> call(alice, new VisitsV2.Convert())).hasMessageContaining("cannot read the call");
+        while (ledger.head().height() < height) {
+            call(alice, new Visits.Visit(2));
+        }
+        call(alice, new VisitsV2.GroupVisit(1, Amount.of(9)));
+
+        await().atMost(PATIENCE).until(() -> late.health() instanceof Health.Failed);
+        assertThat(late.head().height()).isLessThan(height);
+        assertThat(late.query(new Visits.VisitorsOf(1)).get()).isEqualTo(1);
+        assertThat(ledger.config().epoch()).isZero();
+        Proof schema = ledger.prove(ProofRequest.ledgerValue(StateKeys.schema(new Visits().id())))
+                .get()
+                .resultOrThrow();
+        assertThat(((Claim.Held) schema.claims().get(0)).value())
+                .contains(new VisitsV2().ref().schema());
+        cluster.stop(3);
+        cluster.start(3, builder -> builder.contract(new Visits()).contract(new VisitsV2()));
+        cluster.start(4, builder -> builder.contract(new VisitsV2())); // new, and without the first version
+        for (int node = 3; node <= 4; node++) {
+            assertThat(cluster.awaitInStep(node)
+                            .query(new VisitsV2.VisitorsOf(1))
+                            .get())
+                    .isEqualTo(10);
+        }
+    }
+
+    @Test
+    void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
+        found(1, 1, genesis -> genesis);
+        Ledger ledger = daysLater(0);
+        cluster.decide(ledger.governance().release(new AccountsContract(), 0));
+        await().atMost(PATIENCE)
+                .until(() ->
+                        ledger.query(new RegistryContract.AllVersions()).get().versionOf("accounts") == 1);
+        List<Signer> both = List.of(newKey(), newKey());
+        AccountClient alice = ledger.account(both.get(0));
+        call(
+                alice,
+                new AccountsContract.ChangeKeys(new AccountsContract.Keys(
+                        both.stream().map(Signer::publicKey).sorted().toList(), 2, List.of())));
+        LongSupplier price = () -> ledger.account(alice.id(), both)
+                .call(new AccountsContract.StopRecovery())
+                .join()
+                .receiptOrThrow()
+                .resourcesUsed();
+        long before = price.getAsLong();
+
+        cluster.decide(Release.protocol(2, 0));
+        await().atMost(PATIENCE).until(() -> ledger.config().parameters().protocol() == 2);
+        assertThat(price.getAsLong()).isEqualTo(before + 500);
+
+        Release unknown = Release.protocol(Parameters.MAX_PROTOCOL + 1, 0);
+        cluster.decide(unknown);
+        call(
+                ledger.account(cluster.identity(0).validatorKey().orElseThrow()),
+                new RegistryContract.Announce(unknown, true, Bytes.EMPTY));
+        await().atMost(PATIENCE).until(() -> ledger.health() instanceof Health.Failed);
+        assertThat(((Health.Failed) daysLater(0).health()).failure().suggestion())
+                .contains("the protocol", "a later Tallystick");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"open, true, true", "hybrid, true, false", "closed, false, false"})
+    void aStrangerHasTheRightsOfItsKindOfNetwork(String kind, boolean verifiesAndReads, boolean writes)
+            throws Exception {
+        found(1, 0, genesis -> switch (kind) {
+            case "open" -> genesis.openNetwork();
+            case "hybrid" -> genesis.hybridNetwork();
+            default -> genesis.closedNetwork();
+        });
+        AccountClient governor = cluster.start(0).account(cluster.governor(0));
+        EmbeddedCluster.issue(governor);
+
+        Ledger stranger = cluster.start(1);
+        if (verifiesAndReads) {
+            assertThat(EmbeddedCluster.supply(cluster.awaitInStep(1), governor.id(), "EUR"))
+                    .isEqualTo(1);
+        } else {
+            await().atMost(PATIENCE).until(() -> stranger.health().toString().contains("does not admit"));
+            assertThat(stranger.head().height()).isZero();
+        }
+        assertThat(rejection(cluster.account(0)))
+                .isEqualTo(writes ? Optional.empty() : Optional.of(Rejection.Reason.NOT_ADMITTED));
+    }
+
+    @Test
+    void anOrganisationIsAdmittedAndRemoved() throws Exception {
+        found(2, 0, Genesis.Builder::closedNetwork);
+        cluster.start(0);
+        cluster.start(1);
+        AccountClient gatekeeper = cluster.account(0);
+        AccountClient clerk = cluster.account(0);
+        NodeId node = cluster.identity(2).nodeId();
+        String ownOrganisation = "validator-0";
+
+        Call<?>[] calls = {
+            new MembersContract.AdmitAccount(ownOrganisation, gatekeeper.id()),
+            new AccessContract.Grant(
+                    new AccessContract.Holder(MembersContract.GATEKEEPER, gatekeeper.id(), AccessContract.EVERYWHERE),
+                    AccessContract.Terms.UNLIMITED)
+        };
+        cluster.decide(calls);
+        gatekeeper.call(new MembersContract.AdmitOrganisation("delft")).get().resultOrThrow();
+        gatekeeper.call(new MembersContract.AdmitNode("delft", node)).get().resultOrThrow();
+        gatekeeper
+                .call(new MembersContract.AdmitAccount("delft", clerk.id()))
+                .get()
+                .resultOrThrow();
+        cluster.decide(grant(MembersContract.GATEKEEPER, clerk, "delft"));
+        Ledger delft = cluster.start(2);
+        cluster.awaitInStep(2);
+        assertThatThrownBy(() -> call(clerk, new MembersContract.RemoveAccount(ownOrganisation, gatekeeper.id())))
+                .hasMessageContaining("needs the role gatekeeper");
+        assertThatThrownBy(() -> call(clerk, new MembersContract.AdmitAccount("delft", gatekeeper.id())))
+                .hasMessageContaining("belongs to the organisation");
+        assertThatThrownBy(() -> call(gatekeeper, new MembersContract.RemoveOrganisation("validator-1")))
+                .hasMessageContaining("2 must agree");
+
+        gatekeeper.call(new MembersContract.RemoveOrganisation("delft")).get().resultOrThrow();
+        await().atMost(Duration.ofSeconds(8)).until(() -> delft.peers().isEmpty());
+        call(gatekeeper, new MembersContract.AdmitOrganisation("delft"));
+        assertThat(rejection(clerk)).contains(Rejection.Reason.NOT_ADMITTED);
+        assertThat(delft.head().height())
+                .isLessThan(cluster.awaitInStep(1).head().height());
+    }
+
+    @Test
+    void delegatesReplaceALostKey() throws Exception {
+        found(1, 1, genesis -> genesis.contract(AccountsContract.ID, AccountsContract.VERSION));
+        Ledger ledger = daysLater(0);
+        PrivateKey key = newKey();
+        PrivateKey newKey = newKey();
+        AccountClient alice = ledger.account(key);
+        AccountClient delegate = cluster.account(1);
+
+        var keys = new AccountsContract.Keys(List.of(key.publicKey()), 1, List.of(delegate.id()));
+        alice.call(new AccountsContract.ChangeKeys(keys)).get().resultOrThrow();
+        var newKeys = new AccountsContract.Keys(List.of(newKey.publicKey()), 1, List.of(delegate.id()));
+        delegate.call(new AccountsContract.Recover(alice.id(), newKeys)).get().resultOrThrow();
+        long before = ledger.head().height() + 1;
+
+        ledger = daysLater(8);
+        delegate = cluster.account(0);
+        Transaction early = Transaction.builder(ledger.chainId(), alice.id())
+                .place(999, 1)
+                .validUntil(Instant.now().plus(Duration.ofDays(8)).plusSeconds(600))
+                .call(TokenContract.ID, TokenCalls.issue("EUR", alice.id(), 1))
+                .build();
+        CompletableFuture<SubmitResult> pending = ledger.submit(TransactionCodec.sign(early, List.of(key)));
+        await().atMost(PATIENCE)
+                .until(() ->
+                        cluster.node(0).status(TransactionCodec.id(early)).get() instanceof TransactionStatus.Pending);
+        delegate.call(new AccountsContract.Complete(alice.id(), newKeys)).get().resultOrThrow();
+        AccountClient again = ledger.account(alice.id(), List.of(newKey));
+
+        assertThat(pending.get()).isInstanceOf(SubmitResult.Dropped.class);
+        assertThat(rejection(again)).isEmpty();
+        assertThat(rejection(ledger.account(key))).contains(Rejection.Reason.WRONG_SIGNERS);
+        assertThat(cluster.awaitInStep(1)
+                        .query(new AccountsContract.KeysAt(alice.id(), before))
+                        .get())
+                .isEqualTo(keys);
+    }
+
+    /** Starts a scheme in which a shop holds a reservation. */
+    private PaymentId reserve(AccountClient shop) {
+        Ledger ledger = cluster.node(0);
+        AccountClient town = cluster.account(0);
+        PrivateKey phone = newKey();
+        AccountId card = AccountCodec.idOf(phone.publicKey());
+        Amount all = Amount.of(30_000);
+        cluster.decide(grant(Entitlement.ISSUER, town, "delft"));
+        Instant end = ledger.head().timestamp().plus(Duration.ofDays(365));
+        call(
+                town,
+                new Entitlement.SetScheme(
+                        SCHEME, new Terms(Instant.EPOCH, end, all, all, Amount.of(2), 1), State.ACTIVE));
+        call(town, new Entitlement.Admit(SCHEME, shop.id(), true, List.of()));
+        call(town, new Entitlement.Issue(new Owner(SCHEME, Hash.ZERO), card, all));
+        Consent consent =
+                new Consent(new Purchase(SCHEME, shop.id(), new Product("bicycle"), Amount.of(9_000), true), 1, end);
+        assertThat(call(
+                        shop,
+                        new Entitlement.Pay(
+                                ledger.records(Consent.class).sign(ledger.chainId(), consent, card, phone))))
+                .isEqualTo(Booking.RESERVED);
+        return new PaymentId(card, 1);
+    }
+
+    @Test
+    void twoOrganisationsStopAContractAndRefundsGoOn() throws Exception {
+        found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
+        Ledger ledger = daysLater(0);
+        AccountClient shop = cluster.account(1);
+        AccountClient ofDelft = cluster.account(0);
+        AccountClient ofLeiden = cluster.account(1);
+        PaymentId payment = reserve(shop);
+        call(shop, new Entitlement.Confirm(payment));
+        cluster.decide(
+                grant(AccessContract.STOPPER, ofDelft, "delft"), grant(AccessContract.STOPPER, ofLeiden, "leiden"));
+
+        Instant tomorrow = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
+        var halt = new AccessContract.Halt("", "leak", tomorrow);
+        ofDelft.call(new AccessContract.Stop(new AccessContract.Veto("entitlement", "delft"), halt))
+                .get()
+                .resultOrThrow();
+        ofLeiden.call(new AccessContract.Stop(new AccessContract.Veto("entitlement", "leiden"), halt))
+                .get()
+                .resultOrThrow();
+
+        Call<Void> leave = new Entitlement.Join(SCHEME, false, List.of());
+        assertThatExceptionOfType(RevertedException.class)
+                .isThrownBy(() -> call(shop, leave))
+                .satisfies(e -> assertThat(e.reason()).contains(new AccessContract.Stopped("leak", tomorrow)));
+        call(shop, new Entitlement.Refund(payment, Amount.of(1_000)));
+        var spendable = new Entitlement.Spendable(SCHEME, tomorrow);
+        var verified = (VerificationResult.Verified) LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
+                .verify(cluster.node(1).prove(spendable).get().resultOrThrow());
+        assertThat(verified.answer(new Entitlement(), spendable)).isEqualTo(Amount.of(22_000));
+        ofDelft.call(new AccessContract.Resume(new AccessContract.Veto("entitlement", "delft")))
+                .get()
+                .resultOrThrow();
+        call(shop, leave);
+    }
+
+    @Test
+    void theKeepersOfTwoNodesConfirmAReservationOnce() throws Exception {
+        found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
+        daysLater(0);
+        AccountClient shop = cluster.account(1);
+        PaymentId payment = reserve(shop);
+        daysLater(15);
+        Queue<CallResult<?>> log = new ConcurrentLinkedQueue<>();
+        List<Keeper> keepers = new ArrayList<>();
+
+        for (Ledger ledger : cluster.all()) {
+            AccountClient account = ledger.account(newKey());
+            Keeper keeper = ledger.keeper(account, Duration.ofSeconds(1), Entitlement.Due::new, log::add);
+            keepers.add(keeper);
+        }
+
+        await().atMost(PATIENCE)
+                .until(() ->
+                        log.stream().anyMatch(result -> result.receiptOrThrow().succeeded()));
+        keepers.forEach(Keeper::close);
+        assertThat(log).allMatch(result -> result.call().equals(new Entitlement.Confirm(payment)));
+        assertThat(cluster.node(0)
+                        .query(new Entitlement.ShopOf(SCHEME, shop.id()))
+                        .get()
+                        .earned())
+                .isEqualTo(Amount.of(9_000));
+    }
+}
