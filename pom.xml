@@ -40,6 +40,8 @@
     <test.jvm.args />
     <!-- Test classes that run at the same time; in some modules most of their time is waiting. -->
     <test.processes>1</test.processes>
+    <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules that compute much keep it. -->
+    <test.tuning>-XX:TieredStopAtLevel=1</test.tuning>
 
     <!-- The warnings that refuse the build; see the profile "gates". -->
     <lint>-Xlint:all,-processing,-serial,-try</lint>
@@ -300,7 +302,7 @@
           <version>${surefire.plugin.version}</version>
           <configuration>
             <forkCount>${test.processes}</forkCount>
-            <argLine>-Xmx1g -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${test.jvm.args}</argLine>
+            <argLine>-Xmx1g ${test.tuning} -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${test.jvm.args}</argLine>
           </configuration>
         </plugin>
         <plugin>

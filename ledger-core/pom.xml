@@ -14,6 +14,7 @@
   <description>What an application imports: the domain, the extension points, and the node behind them.</description>
 
   <properties>
+    <test.tuning>-XX:+UseParallelGC</test.tuning>
     <test.processes>2</test.processes>
     <module.name>org.tallystick.core</module.name>
   </properties>

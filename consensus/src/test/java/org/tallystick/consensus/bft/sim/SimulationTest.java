@@ -195,6 +195,7 @@ class SimulationTest {
                 "-Dfile.encoding=ISO-8859-1",
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=2",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 SimRuns.class.getName()));
