@@ -54,7 +54,7 @@ public sealed interface Health {
      * @param version its number
      * @param height of the first block that needs it, at the earliest
      * @param timeLeft until then, roughly, at the recent pace of blocks; empty while none come
-     * @param otherCode whether the node has a version of this number, with another fingerprint
+     * @param otherCode whether the node has a version of this number, with another fingerprint or schema
      */
     record MissingVersion(String name, int version, long height, Optional<Duration> timeLeft, boolean otherCode) {
         /** The reason and the remedy, for operators. */
@@ -63,7 +63,8 @@ public sealed interface Health {
                     .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
                     .orElse("");
             return "Version " + version + " of " + name + " is needed from block " + height + left + ". "
-                    + (otherCode ? "This node has other code under that number. " : "") + "Restart this node with "
+                    + (otherCode ? "This node has other code or labels under that number. " : "")
+                    + "Restart this node with "
                     + (name.equals(Release.PROTOCOL) ? "a later Tallystick." : "the released version.");
         }
     }

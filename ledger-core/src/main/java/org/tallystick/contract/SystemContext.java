@@ -13,6 +13,9 @@ public interface SystemContext extends CallContext {
     /** The validators and parameters that were decided last; those of {@link #config} unless a change is under way. */
     LedgerConfig decidedConfig();
 
+    /** Whether a contract is in force and has a call of a name; the empty name stands for any. */
+    boolean hasCall(String contract, String call);
+
     /** Replaces the keys of an account; for the contract {@code accounts}. */
     void setAccount(AccountId account, AccountRecord keys);
 

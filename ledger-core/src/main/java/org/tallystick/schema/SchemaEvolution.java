@@ -6,7 +6,7 @@ import java.util.Map;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 
-/** The rule between the versions of a contract: records and tables stay, and enums grow at their end. */
+/** The rule between the versions of a contract: calls, records and tables stay, and enums grow at their end. */
 public final class SchemaEvolution {
     private SchemaEvolution() {}
 
@@ -25,6 +25,12 @@ public final class SchemaEvolution {
                 problems.add(name + " was " + type + " and is " + present + "; make another record beside it");
             }
         });
+        before.calls().stream()
+                .map(call -> call.type().name())
+                .filter(name -> now.calls().stream()
+                        .noneMatch(call -> call.type().name().equals(name)))
+                .forEach(name ->
+                        problems.add("the call " + name + " must stay, as some may be pending; its rule may revert"));
         for (int i = 0; i < before.tables().size(); i++) {
             ContractSchema.Table table = before.tables().get(i);
             if (i >= now.tables().size()

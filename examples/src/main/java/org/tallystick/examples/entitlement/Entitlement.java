@@ -109,6 +109,10 @@ public final class Entitlement extends EntitlementRecords {
         context.requireRole(ISSUER, scheme.name(), cents);
     }
 
+    private void requireIssuerOf(CallContext context, Scheme scheme, Amount units) throws ContractRevert {
+        requireIssuer(context, scheme, units.times(plan(context, scheme).terms().cents()));
+    }
+
     private Plan plan(CallContext context, Scheme scheme) throws ContractRevert {
         return plans.get(context, scheme).orElseThrow(() -> new ContractRevert(new WrongState(State.WAITING)));
     }
@@ -122,8 +126,10 @@ public final class Entitlement extends EntitlementRecords {
         Instant end = call.terms().until().minus(context.stoppedFor(context.timestamp()));
         Plan old = plans.get(context, call.scheme()).orElse(new Plan(State.WAITING, call.terms(), end, Budget.NONE));
         boolean waits = old.state() == State.WAITING;
-        boolean possible = old.state() != State.CLOSED
-                && (waits || (call.state() != State.WAITING && call.terms().equals(old.terms())));
+        boolean keepsTerms = call.terms().equals(old.terms())
+                || (waits && old.budget().granted().isZero());
+        boolean possible = old.state() != State.CLOSED && keepsTerms && (waits || call.state() != State.WAITING);
+        require(call.terms().cents() >= 1, new TooSmall(Amount.of(1)));
         require(possible, new WrongState(old.state()));
         plans.put(context, call.scheme(), new Plan(call.state(), call.terms(), waits ? end : old.end(), old.budget()));
     }
@@ -182,9 +188,9 @@ public final class Entitlement extends EntitlementRecords {
         Amount budget = right(context, owner).budget().granted();
         Optional<Card> own = cards.get(context, new Member(owner.scheme(), context.sender()))
                 .filter(card ->
-                        card.person().equals(owner.person()) && card.left().compareTo(budget) > 0);
+                        card.person().equals(owner.person()) && card.limit().equals(AccessContract.ANY_AMOUNT));
         if (own.isEmpty()) {
-            requireIssuer(context, owner.scheme(), Amount.ZERO);
+            requireIssuerOf(context, owner.scheme(), call.upTo().isZero() ? Amount.ZERO : budget);
         }
         putCard(context, owner, call.card(), call.upTo());
     }
@@ -194,7 +200,7 @@ public final class Entitlement extends EntitlementRecords {
         Member key = new Member(owner.scheme(), account);
         Optional<Card> old = cards.get(context, key);
         require(old.isEmpty() || old.get().person().equals(owner.person()), new AlreadyIssued(owner.person()));
-        cards.put(context, key, new Card(owner.person(), upTo));
+        cards.put(context, key, new Card(owner.person(), upTo, Amount.ZERO));
         context.emit(new CardSet(owner, account, upTo));
     }
 
@@ -204,7 +210,8 @@ public final class Entitlement extends EntitlementRecords {
         PaymentId id = new PaymentId(call.consent().signer(), consent.number());
         Optional<Payment> before = payments.get(context, id);
         if (before.isPresent() && before.get().purchase().equals(purchase)) {
-            return before.get().booking();
+            throw new ContractRevert(
+                    new AlreadyBooked(before.get().booking(), before.get().at()));
         }
         context.accept(call.consent());
         Shop shop = shop(context, purchase);
@@ -239,7 +246,7 @@ public final class Entitlement extends EntitlementRecords {
         requireAtMost(purchase.amount(), left, new NotEnoughLeft(left));
         requireAtMost(purchase.amount(), card.left(), new NotEnoughLeft(card.left()));
         requireInStock(context, purchase, card.person());
-        cards.put(context, member, new Card(card.person(), card.left().minus(purchase.amount())));
+        cards.put(context, member, card.spend(purchase.amount().units()));
         rights.put(context, owner, new Right(right.budget(), true, context.timestamp()));
         change(context, owner, 0, purchase.amount().units(), 0, 0);
         count(context, purchase, card.person(), purchase.amount().units());
@@ -299,6 +306,8 @@ public final class Entitlement extends EntitlementRecords {
             earn(context, purchase, units);
         } else if (next == Booking.CANCELLED) {
             change(context, owner, 0, -units, 0, 0);
+            Member card = new Member(purchase.scheme(), id.card());
+            cards.put(context, card, cards.get(context, card).orElseThrow().spend(-units));
             count(context, purchase, payment.person(), -units);
         }
         note(context, id, payment.with(next, payment.refunded()));
@@ -329,7 +338,8 @@ public final class Entitlement extends EntitlementRecords {
         boolean reserved = payment.booking() == Booking.RESERVED;
         boolean due = isDue(context, payment);
         if (!reserved || (!due && !context.sender().equals(payment.purchase().shop()))) {
-            requireIssuer(context, payment.purchase().scheme(), Amount.ZERO);
+            requireIssuerOf(
+                    context, payment.purchase().scheme(), payment.purchase().amount());
         }
         boolean there = shop(context, payment.purchase()).admission() == Admission.ADMITTED;
         Booking next = payment.purchase().later() && !reserved ? Booking.RESERVED : Booking.PAID;
@@ -361,7 +371,10 @@ public final class Entitlement extends EntitlementRecords {
         require(booking.equals(Optional.of(Booking.PAID)), new WrongBooking(booking));
         Payment payment = found.get();
         Purchase purchase = payment.purchase();
-        if (!context.sender().equals(purchase.shop())
+        // A shop that has left earns nothing more from which a refund could be taken.
+        boolean there = shop(context, purchase).admission() == Admission.ADMITTED;
+        if (!there
+                || !context.sender().equals(purchase.shop())
                 || purchase.shop().equals(call.payment().card())) {
             requireIssuer(context, purchase.scheme(), Amount.ZERO);
         }

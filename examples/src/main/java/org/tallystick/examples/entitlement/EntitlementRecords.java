@@ -109,7 +109,15 @@ public abstract class EntitlementRecords extends RecordContract {
     public record Member(Scheme scheme, AccountId account) {}
 
     /** An account that pays from a right: a telephone, or a printed card. */
-    public record Card(Hash person, Amount left) {}
+    public record Card(Hash person, Amount limit, Amount spent) {
+        Amount left() {
+            return limit.minus(spent);
+        }
+
+        Card spend(long units) {
+            return new Card(person, limit, Amount.of(Math.max(0, spent.units() + units)));
+        }
+    }
 
     /** A shop: the products for which it is admitted, none for all; the units that it has earned, and been paid. */
     public record Shop(Admission admission, @MaxItems(16) List<Product> products, Amount earned, Amount paidOut) {
@@ -166,7 +174,7 @@ public abstract class EntitlementRecords extends RecordContract {
     /** What the holders of a scheme can still spend together; what has lapsed does not count. */
     public record Spendable(Scheme scheme, Instant now) implements Query<Amount> {}
 
-    /** Begins, starts, pauses, resumes or closes a scheme. The terms stay once it has started. */
+    /** Begins, starts, pauses, resumes or closes a scheme. The terms stay once it has started or granted something. */
     public record SetScheme(Scheme scheme, Terms terms, State state) implements Call<Void> {}
 
     /** Limits a product. */
@@ -196,7 +204,7 @@ public abstract class EntitlementRecords extends RecordContract {
     /** Gives a card an amount to spend, zero for a lost one. From the issuer, or the person's card without a limit. */
     public record SetCard(Owner owner, AccountId card, Amount upTo) implements Call<Void> {}
 
-    /** The shop submits a consent. Sent again, it answers what has become of the payment. */
+    /** The shop submits a consent. Sent again, it reverts with what has become of the payment. */
     public record Pay(Signed<Consent> consent) implements Call<Booking> {}
 
     /** The shop has delivered, or the issuer has looked at a held payment. After 14 days anybody may send it. */
@@ -299,6 +307,11 @@ public abstract class EntitlementRecords extends RecordContract {
     @Label(in = "en", value = "This is not possible for this payment.")
     @Label(in = "nl", value = "Dit kan niet met deze betaling.")
     public record WrongBooking(Optional<Booking> booking) implements Reason {}
+
+    /** The consent was used before; a till that has sent it twice knows its own payment by the time. */
+    @Label(in = "en", value = "This was booked already, at {at}.")
+    @Label(in = "nl", value = "Dit is al geboekt, op {at}.")
+    public record AlreadyBooked(Booking booking, Instant at) implements Reason {}
 
     /** The shop is due nothing. */
     @Label(in = "en", value = "There is nothing to pay out.")

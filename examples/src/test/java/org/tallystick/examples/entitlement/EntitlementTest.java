@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -195,9 +196,9 @@ class EntitlementTest {
         Consent consent =
                 new Consent(purchase(ANYTHING, 500, false), 7, bench.now().plus(Duration.ofDays(1)));
         Pay request = new Pay(bench.sign(phone, consent));
-        for (int i = 0; i < 3; i++) {
-            assertThat(bench.call(shop, request)).isEqualTo(Booking.PAID);
-        }
+        Instant first = bench.now();
+        assertThat(bench.call(shop, request)).isEqualTo(Booking.PAID);
+        assertReverts(new Entitlement.AlreadyBooked(Booking.PAID, first), () -> bench.call(shop, request));
         assertThat(budget().paid()).isEqualTo(Amount.of(500));
         Consent other = new Consent(purchase(ANYTHING, 600, false), 7, consent.validUntil());
         assertReverts(
@@ -227,6 +228,7 @@ class EntitlementTest {
     @Test
     void aPrintedCardHasALimitAndALostPhoneIsReplaced() throws Exception {
         bench.call(phone, new SetCard(child, card, Amount.of(1_000)));
+        bench.call(shop, new Cancel(pay(card, purchase(ANYTHING, 900, true))));
         pay(card, purchase(ANYTHING, 600, false));
         assertReverts(new NotEnoughLeft(Amount.of(400)), () -> pay(card, purchase(ANYTHING, 401, false)));
         assertNeedsRole(Entitlement.ISSUER, () -> bench.call(card, new SetCard(child, card, Amount.of(500))));
@@ -282,7 +284,8 @@ class EntitlementTest {
         assertThat(bench.call(card, new Confirm(third))).isEqualTo(Booking.CANCELLED);
         assertThat(budget()).isEqualTo(budget(30_000, 0, 200, 0));
         set(State.CLOSED);
-        bench.call(shop, new Refund(second, Amount.of(200)));
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(shop, new Refund(second, Amount.of(200))));
+        bench.call(town, new Refund(second, Amount.of(200)));
     }
 
     @Test
@@ -436,5 +439,16 @@ class EntitlementTest {
         assertReverts(
                 new AmountTooLarge(all, all),
                 () -> bench.call(town, new Issue(new Owner(huge, child.person()), card, all)));
+    }
+
+    @Test
+    void anIssuerStaysWithinItsAmount() throws Exception {
+        Scheme next = new Scheme("delft/next");
+        bench.call(town, new SetScheme(next, terms, State.WAITING));
+        bench.call(town, new Issue(new Owner(next, Hash.ZERO), phone, Amount.of(30_000)));
+        Terms dearer = new Terms(terms.from(), terms.until(), terms.total(), terms.each(), terms.smallest(), 1_000);
+        assertReverts(new WrongState(State.WAITING), () -> bench.call(town, new SetScheme(next, dearer, State.ACTIVE)));
+        role(Entitlement.ISSUER, "delft", 100);
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(town, new SetCard(child, town, Amount.of(100))));
     }
 }

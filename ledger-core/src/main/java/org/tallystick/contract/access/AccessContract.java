@@ -15,6 +15,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.SystemContext;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.AccountId;
@@ -35,7 +36,7 @@ public final class AccessContract extends RecordContract {
     /** The version of this behaviour. */
     public static final int VERSION = 1;
 
-    /** The admin role of all roles for which no other is named, and of itself. */
+    /** The admin role of all roles for which no other is named. Only the governors grant it. */
     public static final String ROOT = "root";
 
     /** The role that stops contracts. Its scope is an organisation: a name without '/'. */
@@ -111,7 +112,7 @@ public final class AccessContract extends RecordContract {
     public record Renounce(
             @MaxBytes(32) String role, @MaxBytes(64) String scope) implements Call<Void> {}
 
-    /** Names the role whose holders grant and revoke another. The sender must have {@link #ROOT} without any limit. */
+    /** Names the role whose holders grant and revoke another; only in a proposal. */
     @Label(in = "en", value = "Let holders of {admin} grant and revoke {role}.")
     @Label(in = "nl", value = "Laat houders van {admin} de rol {role} geven en intrekken.")
     public record SetAdminRole(
@@ -211,6 +212,16 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "Er zijn te veel stopverzoeken voor dit contract. Trek er eerst enkele in.")
     public record TooManyRequests() implements Reason {}
 
+    /** Only a proposal grants {@link #ROOT} or names an admin role. */
+    @Label(in = "en", value = "The governors must decide on this together.")
+    @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
+    public record GovernorsOnly() implements Reason {}
+
+    /** What is to stop does not exist. */
+    @Label(in = "en", value = "The ledger has no such contract, or it has no call of this name.")
+    @Label(in = "nl", value = "Het grootboek heeft dit contract niet, of het kent deze aanroep niet.")
+    public record UnknownCall() implements Reason {}
+
     /** The governors are the last admin of {@link #ROOT}, and keep it. */
     @Label(in = "en", value = "The governors cannot lose the role root.")
     @Label(in = "nl", value = "De bestuurders kunnen de rol root niet verliezen.")
@@ -254,6 +265,9 @@ public final class AccessContract extends RecordContract {
             Instant end = grant.terms().until().orElse(Instant.MAX);
             Instant last = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
             requireAdmin(context, grant.holder(), grant.terms().upTo(), last);
+            if (grant.holder().role().equals(ROOT)) {
+                requireGovernors(context); // else a holder could make others faster than the governors revoke them
+            }
             holders.put(context, grant.holder(), grant.terms());
             context.emit(new Granted(grant.holder(), grant.terms()));
         });
@@ -266,7 +280,7 @@ public final class AccessContract extends RecordContract {
                 (renounce, context) ->
                         remove(context, new Holder(renounce.role(), context.sender(), renounce.scope())));
         act(SetAdminRole.class, (set, context) -> {
-            require(context, context.sender(), ROOT, EVERYWHERE, ANY_AMOUNT, Instant.MAX);
+            requireGovernors(context);
             admins.put(context, new Role(set.role()), set.admin());
             context.emit(new AdminRoleSet(set.role(), set.admin()));
         });
@@ -322,9 +336,14 @@ public final class AccessContract extends RecordContract {
                 || call.halt().until().isAfter(context.timestamp().plus(MAX_STOP))) {
             throw new ContractRevert(new CannotStop());
         }
+        require(
+                ((SystemContext) context)
+                        .hasCall(call.veto().contract(), call.halt().call()),
+                new UnknownCall());
         String organisation = call.veto().organisation();
         List<StopRequest> all = new ArrayList<>(requests(context, call.veto().contract()));
-        all.removeIf(one -> !one.halt().until().isAfter(context.timestamp())
+        all.removeIf(one -> !isStopper(context, one.account(), one.organisation())
+                || !one.halt().until().isAfter(context.timestamp())
                 || (one.organisation().equals(organisation)
                         && one.halt().call().equals(call.halt().call())));
         long own = all.stream()
@@ -353,15 +372,19 @@ public final class AccessContract extends RecordContract {
     }
 
     /** A role for everywhere would let one account speak for two organisations. */
+    private boolean isStopper(CallContext context, AccountId account, String organisation) {
+        return account.equals(GovernanceContract.ACCOUNT)
+                || (!organisation.isEmpty()
+                        && !organisation.contains("/")
+                        && holders.get(context, new Holder(STOPPER, account, organisation))
+                                .filter(terms -> terms.cover(Amount.ZERO, context.timestamp()))
+                                .isPresent());
+    }
+
     private void requireStopper(CallContext context, String organisation) throws ContractRevert {
-        boolean has = !organisation.isEmpty()
-                && !organisation.contains("/")
-                && holders.get(context, new Holder(STOPPER, context.sender(), organisation))
-                        .filter(terms -> terms.cover(Amount.ZERO, context.timestamp()))
-                        .isPresent();
-        if (!has && !context.sender().equals(GovernanceContract.ACCOUNT)) {
-            throw new ContractRevert(new MissingRole(context.sender(), STOPPER, organisation, Amount.ZERO));
-        }
+        require(
+                isStopper(context, context.sender(), organisation),
+                new MissingRole(context.sender(), STOPPER, organisation, Amount.ZERO));
     }
 
     private void requireRunning(StateReader state, RequireRunning ask) throws ContractRevert {
@@ -370,6 +393,10 @@ public final class AccessContract extends RecordContract {
                 throw new ContractRevert(new Stopped(halt.reason(), halt.until()));
             }
         }
+    }
+
+    private static void requireGovernors(CallContext context) throws ContractRevert {
+        require(context.sender().equals(GovernanceContract.ACCOUNT), new GovernorsOnly());
     }
 
     /** The governors hold every admin role. */

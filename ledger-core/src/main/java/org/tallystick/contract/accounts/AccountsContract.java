@@ -22,6 +22,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Transaction;
 
 /**
  * The built-in contract through which accounts outlive their keys. An account changes its own keys; if they are lost, more than
@@ -82,7 +83,7 @@ public final class AccountsContract extends RecordContract {
     /** The keys that an account has. */
     public record KeysOf(AccountId account) implements Query<Keys> {}
 
-    /** The keys that an account had in the block at a height, so that old signatures can be judged. */
+    /** The keys that an account had when a block began. Its calls there were signed with these, or those of the next. */
     public record KeysAt(AccountId account, long height) implements Query<Keys> {}
 
     /** The key with which others encrypt for an account. */
@@ -106,6 +107,11 @@ public final class AccountsContract extends RecordContract {
             in = "nl",
             value = "Een account heeft 1 tot 16 sleutels in oplopende volgorde, en hoogstens zoveel moeten tekenen.")
     public record ImpossibleKeys() implements Reason {}
+
+    /** The keys have changed in this very block. */
+    @Label(in = "en", value = "The keys were changed a moment ago. Try again.")
+    @Label(in = "nl", value = "De sleutels zijn zojuist gewijzigd. Probeer het opnieuw.")
+    public record JustChanged() implements Reason {}
 
     /** The sender is no delegate of the account. */
     @Label(in = "en", value = "Only a delegate of the account can do this.")
@@ -163,9 +169,10 @@ public final class AccountsContract extends RecordContract {
     private void setKeys(CallContext context, AccountId account, Keys keys) throws ContractRevert {
         AccountRecord next = keys.toAccount();
         Until now = new Until(account, context.height());
-        if (history.get(context, now).isEmpty()) { // of several changes in a block the first names the keys before it
-            history.put(context, now, Keys.of(context.account(account)));
-        }
+        require(
+                history.get(context, now).isEmpty(),
+                new JustChanged()); // else the history would miss the keys in between
+        history.put(context, now, Keys.of(context.account(account)));
         forgetRequests(context, account);
         ((SystemContext) context).setAccount(account, next);
         context.emit(new KeysChanged(account));
@@ -193,6 +200,14 @@ public final class AccountsContract extends RecordContract {
             throw new ContractRevert(new NothingToComplete(call.account()));
         }
         setKeys(context, call.account(), call.keys());
+        encryptionKeys.remove(context, call.account()); // it may be lost or stolen too
+    }
+
+    /** Whether a transaction objects to a recovery that is under way; an account may do that without being admitted. */
+    public boolean isObjection(Transaction body, StateReader state) {
+        return body.contract().equals(ID)
+                && body.call().equals(records().encode(new StopRecovery()))
+                && !requests(state, body.sender()).isEmpty();
     }
 
     /** Those of the present delegates. */

@@ -66,6 +66,9 @@ public final class GovernanceContract extends RecordContract {
      */
     public record Approve(AccountId proposer, Hash proposal) implements Call<Void> {}
 
+    /** A governor takes back its approval of a proposal that has not run yet. */
+    public record Retract(AccountId proposer, Hash proposal) implements Call<Void> {}
+
     /** Withdraws the proposal of a governor. */
     public record Withdraw() implements Call<Void> {}
 
@@ -188,6 +191,7 @@ public final class GovernanceContract extends RecordContract {
             requireGovernor(context);
             drop(context, context.sender());
         });
+        act(Retract.class, this::retract);
         act(Ready.class, this::ready);
         act(Execute.class, this::execute);
         act(Change.AddValidator.class, this::change);
@@ -277,6 +281,16 @@ public final class GovernanceContract extends RecordContract {
             context.emit(new Approved(open.id()));
         }
         executeIfDecided(open, context);
+    }
+
+    private void retract(Retract call, CallContext context) throws ContractRevert {
+        requireGovernor(context);
+        OpenProposal open = open(call.proposer(), call.proposal(), context);
+        if (open.proposer().equals(context.sender())) {
+            drop(context, open.proposer());
+        } else {
+            proposals.put(context, open.proposer(), open.retractedBy(context.sender()));
+        }
     }
 
     /** Only a key that a governor proposes may leave something in the state. */

@@ -42,4 +42,11 @@ public record OpenProposal(Hash id, Proposal proposal, List<AccountId> approvals
         more.add(governor);
         return new OpenProposal(id, proposal, more);
     }
+
+    OpenProposal retractedBy(AccountId governor) {
+        return new OpenProposal(
+                id,
+                proposal,
+                approvals.stream().filter(one -> !one.equals(governor)).toList());
+    }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.contract.members;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -129,6 +130,11 @@ public final class MembersContract extends RecordContract {
     @Label(in = "nl", value = "Slechts {admitted} validators hebben dan een toegelaten node; {quorum} zijn nodig.")
     public record QuorumLost(int admitted, int quorum) implements Reason {}
 
+    /** A gatekeeper wanted to remove a validator's node. */
+    @Label(in = "en", value = "Only the governors can remove the node of the validator {name}.")
+    @Label(in = "nl", value = "Alleen de bestuurders kunnen de node van de validator {name} verwijderen.")
+    public record NodeOfValidator(@MaxBytes(64) String name) implements Reason {}
+
     /** The directory has no room. */
     @Label(in = "en", value = "A ledger has at most 400 organisations with 32 nodes each, and 1,000 in all.")
     @Label(in = "nl", value = "Een grootboek heeft hoogstens 400 organisaties met elk 32 nodes, en 1.000 in totaal.")
@@ -155,8 +161,12 @@ public final class MembersContract extends RecordContract {
         });
     }
 
+    private static boolean byGovernors(CallContext context) {
+        return context.sender().equals(GovernanceContract.ACCOUNT);
+    }
+
     private static void requireGatekeeper(CallContext context, String scope) throws ContractRevert {
-        if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
+        if (!byGovernors(context)) {
             context.requireRole(GATEKEEPER, scope, Amount.ZERO);
         }
     }
@@ -189,7 +199,7 @@ public final class MembersContract extends RecordContract {
                 .filter(one -> one.nodes().contains(node))
                 .map(Organisation::name)
                 .findFirst();
-        requireOwn(owner, name, admitted);
+        requireOwn(owner, name, admitted || byGovernors(context));
         Directory next = all.withNode(name, node, admitted);
         if (admitted) {
             boolean fits = find(next, name).nodes().size() <= MAX_NODES_EACH
@@ -206,7 +216,7 @@ public final class MembersContract extends RecordContract {
             throws ContractRevert {
         Organisation organisation = find(MembersState.directory(context), name);
         requireGatekeeper(context, name);
-        requireOwn(MembersState.organisationOf(context, account), name, admitted);
+        requireOwn(MembersState.organisationOf(context, account), name, admitted || byGovernors(context));
         if (admitted) {
             accounts.put(context, account, organisation.number());
         } else {
@@ -215,6 +225,7 @@ public final class MembersContract extends RecordContract {
         context.emit(new AccountChanged(name, account, admitted));
     }
 
+    /** The governors may remove what is gone: else a gatekeeper could make their proposal revert by being first. */
     private static void requireOwn(Optional<String> owner, String name, boolean mayBeNew) throws ContractRevert {
         require(mayBeNew || owner.isPresent(), new NotAMember());
         require(owner.orElse(name).equals(name), new OtherOrganisation(owner.orElse(name)));
@@ -223,6 +234,12 @@ public final class MembersContract extends RecordContract {
     private void shrink(SystemContext context, Directory next) throws ContractRevert {
         requireQuorum(next, new RequireQuorum(context.config().validators()));
         requireQuorum(next, new RequireQuorum(context.decidedConfig().validators()));
+        List<NodeId> removed = new ArrayList<>(MembersState.directory(context).nodes());
+        removed.removeAll(next.nodes());
+        for (Validator validator : context.decidedConfig().validators().validators()) {
+            // With another validator down this would stall the ledger, and no block could undo it.
+            require(byGovernors(context) || !removed.contains(validator.node()), new NodeOfValidator(validator.name()));
+        }
         directory.set(context, next);
     }
 

@@ -74,16 +74,7 @@ public final class RegistryContract extends RecordContract {
      * @param carriers the voting keys of the validators that have announced it
      * @param hasSchema whether one of them has supplied the released schema
      */
-    public record Progress(List<PublicKey> carriers, boolean hasSchema) {
-        /** Whether the version can come into force among these validators. */
-        public boolean isEnough(ValidatorSet validators) {
-            return hasSchema
-                    && carriers.stream()
-                                    .filter(key -> validators.indexOf(key).isPresent())
-                                    .count()
-                            >= validators.quorum();
-        }
-    }
+    public record Progress(List<PublicKey> carriers, boolean hasSchema) {}
 
     /** The governors have decided on a version. */
     public record Released(Release release) implements Event {}

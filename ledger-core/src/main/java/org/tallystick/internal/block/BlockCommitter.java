@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.chain.BlockTree;
@@ -147,7 +148,9 @@ public final class BlockCommitter {
                 StateKey key = change.getKey().key();
                 StateKeys.accountOf(key.space(), key.key()).ifPresent(changed::add);
                 all |= key.space().equals(GovernanceContract.ID.name())
-                        || (change.getValue().isEmpty() && key.space().equals(MembersContract.ID.name()));
+                        || (change.getValue().isEmpty()
+                                && (key.space().equals(MembersContract.ID.name())
+                                        || key.space().equals(AccountsContract.ID.name())));
             }
         }
         if (all || !changed.isEmpty()) {

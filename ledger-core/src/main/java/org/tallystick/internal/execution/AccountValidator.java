@@ -8,6 +8,7 @@ import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
@@ -111,11 +112,13 @@ public final class AccountValidator {
         return Optional.ofNullable(found);
     }
 
-    /** No gatekeeper can keep governors from deciding, or validators from announcing versions. */
+    /** No gatekeeper can keep governors from deciding, validators from announcing, or an owner from objecting. */
     private static boolean mayWrite(Transaction body, StateReads state) {
         StateReader governance = state.of(GovernanceContract.ID);
         return MembersState.organisationOf(state.of(MembersContract.ID), body.sender())
                         .isPresent()
+                || BuiltInContracts.ACCOUNTS.isObjection(
+                        body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get))
                 || GovernanceState.governance(governance).find(body.sender()).isPresent()
                 || (body.contract().equals(RegistryContract.ID)
                         && GovernanceState.decided(governance)

@@ -13,9 +13,10 @@ import org.tallystick.contract.token.TokenContract;
 /** The contracts of the library. They have no state of their own, so all nodes of a JVM share them. */
 public final class BuiltInContracts {
     static final AccessContract ACCESS = new AccessContract();
+    static final AccountsContract ACCOUNTS = new AccountsContract();
 
     private static final List<RecordContract> SHARED =
-            List.of(ACCESS, new AccountsContract(), new MembersContract(), new RegistryContract(), new TokenContract());
+            List.of(ACCESS, ACCOUNTS, new MembersContract(), new RegistryContract(), new TokenContract());
 
     private BuiltInContracts() {}
 

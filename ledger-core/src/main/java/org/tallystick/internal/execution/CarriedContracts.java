@@ -20,6 +20,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.contract.registry.Versions.InForce;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
@@ -122,11 +123,12 @@ public final class CarriedContracts {
                 .filter(contract -> fingerprint.isEmpty() || fingerprint.get().equals(fingerprints.get(contract)));
     }
 
-    /** Whether this node can execute a coming version. */
+    /** Whether this node has a coming version, with the very schema that clients will be shown. */
     public boolean carries(Release release) {
         return release.isProtocol()
                 ? release.version() <= Parameters.MAX_PROTOCOL
                 : find(release.name(), release.version(), Optional.of(release.fingerprint()))
+                        .filter(contract -> Sha256.hash(contract.ref().schema()).equals(release.schema()))
                         .isPresent();
     }
 

@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.AnnotationVisitor;
@@ -24,6 +23,8 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.signature.SignatureReader;
+import org.objectweb.asm.signature.SignatureVisitor;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.crypto.Sha256;
@@ -33,7 +34,7 @@ import org.tallystick.crypto.Sha256;
  * constants and members, the names of lambdas, the tables behind a switch over an enum, and some equivalent instructions.
  */
 final class ClassDigest extends ClassVisitor {
-    private static final Pattern CLASS_NAME = Pattern.compile("L([^;<.:]+)[;<.]");
+
     private static final Set<String> OF_OBJECT = Set.of(
             "toString()Ljava/lang/String;",
             "hashCode()I",
@@ -89,10 +90,17 @@ final class ClassDigest extends ClassVisitor {
     }
 
     private String types(String descriptor) {
-        CLASS_NAME
-                .matcher(descriptor.replaceAll("(?<=[<;\\[+-]|^)T[^;]+;", ""))
-                .results()
-                .forEach(match -> used.accept(match.group(1)));
+        SignatureVisitor classes = new SignatureVisitor(Opcodes.ASM9) {
+            @Override
+            public void visitClassType(String type) {
+                used.accept(type);
+            }
+        };
+        if (descriptor.startsWith("(")) {
+            new SignatureReader(descriptor).accept(classes);
+        } else {
+            new SignatureReader(descriptor).acceptType(classes);
+        }
         return descriptor;
     }
 

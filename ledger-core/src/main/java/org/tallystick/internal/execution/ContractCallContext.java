@@ -134,6 +134,16 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
+    public boolean hasCall(String name, String call) {
+        return contracts.byId().values().stream()
+                .filter(one -> one.id().name().equals(name))
+                .anyMatch(one -> call.isEmpty()
+                        || one.asRecords().stream()
+                                .flatMap(records -> records.records().schema().calls().stream())
+                                .anyMatch(known -> known.type().name().equals(call)));
+    }
+
+    @Override
     public LedgerConfig config() {
         return parent.outlook().config();
     }

@@ -1,5 +1,6 @@
 package org.tallystick.internal.execution;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.codec.StateKeys;
@@ -7,6 +8,8 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.ScheduledChange;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
@@ -17,6 +20,7 @@ import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 
 /** The last step of a block: brings into force the releases that are due with the next one, and that a quorum carries. */
@@ -37,7 +41,7 @@ final class ReleaseActivation {
         for (Release release : versions(parent, block.changes()).coming()) {
             long since = release.isProtocol() ? next + 1 : next; // an empty block ends the epoch first
             if (release.height() <= since
-                    && RegistryState.progress(registry, release.name()).isEnough(config.validators())
+                    && isCarried(release, config.validators(), block)
                     && staysInForce(config, block)) {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
@@ -53,6 +57,18 @@ final class ReleaseActivation {
                         .forEach((key, value) -> block.changes().put(key(RegistryContract.ID, key), value));
             }
         }
+    }
+
+    /** A validator whose node was removed executes nothing, so it does not count. */
+    private static boolean isCarried(Release release, ValidatorSet validators, StateReads block) {
+        RegistryContract.Progress progress = RegistryState.progress(block.of(RegistryContract.ID), release.name());
+        List<NodeId> admitted =
+                MembersState.directory(block.of(MembersContract.ID)).nodes(); // none without members
+        long carriers = validators.validators().stream()
+                .filter(one -> progress.carriers().contains(one.key()))
+                .filter(one -> admitted.isEmpty() || admitted.contains(one.node()))
+                .count();
+        return progress.hasSchema() && carriers >= validators.quorum();
     }
 
     /** A quorum of validators that are about to be replaced says nothing about those that will execute the version. */

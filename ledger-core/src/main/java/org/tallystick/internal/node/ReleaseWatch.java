@@ -19,7 +19,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
@@ -138,8 +137,7 @@ final class ReleaseWatch {
                         .find(release.name(), release.version())
                         .map(contract -> contract.ref().schema())
                         .orElse(Bytes.EMPTY);
-                boolean supplies =
-                        carries && !progress.hasSchema() && Sha256.hash(schema).equals(release.schema());
+                boolean supplies = carries && !progress.hasSchema();
                 for (Signer key : keys) {
                     if (validators.indexOf(key.publicKey()).isPresent()
                             && (supplies || carries != progress.carriers().contains(key.publicKey()))) {

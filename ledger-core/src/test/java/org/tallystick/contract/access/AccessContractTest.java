@@ -111,7 +111,8 @@ class AccessContractTest {
         assertMissing("chief", () -> grant(chief, "payer", clerk, "leiden", upTo(1)));
         assertMissing("chief", () -> grant(chief, "payer", clerk, "delft", upTo(1_001)));
         assertMissing("root", () -> grant(chief, "chief", clerk, "delft", upTo(1)));
-        assertMissing("root", () -> bench.call(chief, new SetAdminRole("payer", "payer")));
+        assertThatThrownBy(() -> bench.call(chief, new SetAdminRole("payer", "payer")))
+                .hasMessageContaining("GovernorsOnly");
         grant(chief, "payer", clerk, "delft/sport", upTo(1_000));
         assertMissing("chief", () -> grant(clerk, "payer", clerk, "delft/sport", upTo(5)));
         bench.call(clerk, new Till.Pay(1_000));
@@ -122,11 +123,14 @@ class AccessContractTest {
     @Test
     void nobodyCanLockOutTheGovernors() throws Exception {
         grant(GOVERNORS, AccessContract.ROOT, chief, AccessContract.EVERYWHERE, Terms.UNLIMITED);
-        bench.call(chief, new SetAdminRole(AccessContract.ROOT, "nobody"));
+        assertThatThrownBy(() -> grant(chief, "root", clerk, "", Terms.UNLIMITED))
+                .hasMessageContaining("GovernorsOnly");
+        bench.call(GOVERNORS, new SetAdminRole(AccessContract.ROOT, "nobody"));
         bench.call(chief, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE));
         assertThatThrownBy(() -> bench.call(GOVERNORS, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE)))
                 .hasMessageContaining("LastAdmin");
-        assertMissing("root", () -> bench.call(chief, new SetAdminRole("payer", "chief")));
+        assertThatThrownBy(() -> bench.call(chief, new SetAdminRole("payer", "chief")))
+                .hasMessageContaining("GovernorsOnly");
         bench.call(GOVERNORS, new SetAdminRole(AccessContract.ROOT, AccessContract.ROOT));
         grant(GOVERNORS, AccessContract.ROOT, chief, AccessContract.EVERYWHERE, Terms.UNLIMITED);
     }
@@ -166,7 +170,9 @@ class AccessContractTest {
         stop(chief, "leiden", "", Duration.ofDays(2));
         bench.call(clerk, new Till.Pay(1)); // one account, for two organisations
         bench.call(clerk, new Resume(new Veto("till", "leiden")));
-        stop(clerk, "leiden", "Refund", Duration.ofDays(2));
+        assertThatThrownBy(() -> stop(clerk, "leiden", "pay", Duration.ofDays(2)))
+                .hasMessageContaining("UnknownCall");
+        stop(clerk, "leiden", "GiveBack", Duration.ofDays(2));
         bench.call(clerk, new Till.Pay(1)); // another call
         stop(clerk, "leiden", "Pay", Duration.ofDays(1));
         assertStopped();
@@ -177,6 +183,10 @@ class AccessContractTest {
         assertStopped();
         bench.advance(Duration.ofDays(1));
         bench.call(clerk, new Till.Pay(1));
+
+        bench.call(GOVERNORS, new Revoke(new Holder("stopper", chief, "delft")));
+        stop(clerk, "leiden", "", Duration.ofDays(1));
+        bench.call(clerk, new Till.Pay(1)); // the request of a revoked stopper seconds nothing
     }
 
     @Test
@@ -198,8 +208,9 @@ class AccessContractTest {
         Terms aWeek = new Terms(Optional.of(bench.now().plus(Duration.ofDays(7))), AccessContract.ANY_AMOUNT);
         grant(GOVERNORS, "root", chief, "", aWeek);
 
-        assertMissing("root", () -> grant(chief, "root", chief, "", Terms.UNLIMITED));
-        assertMissing("root", () -> bench.call(chief, new SetAdminRole("root", "payer")));
+        assertMissing("root", () -> grant(chief, "payer", chief, "", Terms.UNLIMITED));
+        assertThatThrownBy(() -> bench.call(chief, new SetAdminRole("root", "payer")))
+                .hasMessageContaining("GovernorsOnly");
         grant(chief, "payer", clerk, "delft", aWeek);
     }
 

@@ -392,6 +392,8 @@ class GovernanceContractTest {
         assertRefused(AccessContract.LastAdmin.class, this::executeByAnybody);
         assertThat(payers()).isEmpty();
         assertThat(status().open().get(0).approvals()).hasSize(3);
+        bench.call(governors.get(1), new GovernanceContract.Retract(governors.get(0), proposal));
+        assertRefused(GovernanceContract.NotDecided.class, this::executeByAnybody);
         assertThat(status().scheduled()).isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package org.tallystick.internal.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -13,6 +14,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.model.Hash;
 
 class ContractFingerprintTest {
@@ -85,6 +87,7 @@ class ContractFingerprintTest {
                 SOURCE,
                 SOURCE.replace("30 +", "30 -"),
                 SOURCE.replace("10;", "11;"),
+                SOURCE.replace("class Prices {", "class Prices<VALUE> { java.util.Map<?, VALUE> all;"),
                 SOURCE.replace("\"tax ", "\"tax: "),
                 SOURCE.replace("case SMALL", "case MEDIUM"),
                 SOURCE.replace("record Pay", "@AlwaysPossible record Pay"))) {
@@ -92,5 +95,25 @@ class ContractFingerprintTest {
         }
 
         assertThat(all).doesNotHaveDuplicates();
+    }
+
+    private static final class Fee<T> extends RecordContract {
+        @SuppressWarnings("UnusedVariable") // the fingerprint reads it
+        final List<T> settings;
+
+        Fee(T setting) {
+            super("fee", 1);
+            settings = List.of(setting);
+        }
+    }
+
+    @Test
+    void settingsCountAndUnknownOnesAreRejected() {
+        assertThat(ContractFingerprint.of(new Fee<>(1L)))
+                .isEqualTo(ContractFingerprint.of(new Fee<>(1L)))
+                .isNotEqualTo(ContractFingerprint.of(new Fee<>(2L)));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ContractFingerprint.of(new Fee<>(new Object())))
+                .withMessageContaining("the field settings");
     }
 }

@@ -20,6 +20,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -197,12 +198,20 @@ class BadDecisionsTest {
                         .get(0)
                         .suggestion())
                 .contains("Version 2 of counter", "other code");
+
+        decide(
+                new RegistryContract.CancelRelease("counter"),
+                new Release("counter", 2, carried.fingerprint(), Sha256.hash(Bytes.utf8("a forged schema")), 0));
+        assertThat(counterVersion()).isEqualTo(1);
+        assertThat(caller.query(new RegistryContract.ProgressOf("counter")).carriers())
+                .isEmpty();
     }
 
     @Test
     void neitherAGatekeeperNorTheGovernorsRemoveAQuorum() {
         decide(grant(MembersContract.GATEKEEPER, alice, ""));
-        assertThat(call(alice, new MembersContract.RemoveOrganisation("v3"))).isEqualTo(DONE);
+        assertThat(call(alice, new MembersContract.RemoveOrganisation("v3"))).isEqualTo("NodeOfValidator");
+        decide(new MembersContract.RemoveOrganisation("v3"));
 
         assertThat(call(alice, new MembersContract.RemoveNode("v2", cluster.nodeOf(2))))
                 .isEqualTo("QuorumLost");
@@ -237,9 +246,12 @@ class BadDecisionsTest {
     void theOwnerEndsARecoveryThatItDidNotAskFor() {
         AccountsContract.Keys own = new AccountsContract.Keys(List.of(alice.publicKey()), 1, List.of(id(bob)));
         AccountsContract.Keys stolen = new AccountsContract.Keys(List.of(bob.publicKey()), 1, List.of());
-        call(alice, new AccountsContract.ChangeKeys(own));
+        assertThat(amidFaults(alice, new AccountsContract.ChangeKeys(own), new AccountsContract.ChangeKeys(stolen)))
+                .map(BadDecisionsTest::outcome)
+                .containsExactly(DONE, "JustChanged");
         assertThat(call(bob, new AccountsContract.Recover(id(alice), stolen))).isEqualTo(DONE);
         assertThat(call(bob, new AccountsContract.Complete(id(alice), stolen))).isEqualTo("NothingToComplete");
+        decide(new MembersContract.RemoveAccount("", id(alice))); // which must not silence it
         assertThat(call(alice, new AccountsContract.StopRecovery())).isEqualTo(DONE);
 
         cluster.run(10 * SECOND);
