@@ -78,4 +78,12 @@ public record CallResult<R>(
                     e);
         }
     }
+
+    @Override
+    public String toString() {
+        return call + ": "
+                + (submitted instanceof SubmitResult.Final ended
+                        ? ended.receipt().outcome()
+                        : submitted);
+    }
 }

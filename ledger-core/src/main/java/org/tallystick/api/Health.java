@@ -62,7 +62,8 @@ public sealed interface Health {
             String left = timeLeft.filter(time -> !time.isZero())
                     .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
                     .orElse("");
-            return "Version " + version + " of " + name + " is needed from block " + height + left + ". "
+            return "Version " + version + " of " + name + " is needed "
+                    + (height == 0 ? "as soon as a quorum carries it" : "from block " + height + left) + ". "
                     + (otherCode ? "This node has other code or labels under that number. " : "")
                     + "Restart this node with "
                     + (name.equals(Release.PROTOCOL) ? "a later Tallystick." : "the released version.");

@@ -12,10 +12,10 @@ import org.tallystick.contract.Query;
  * effect once, however many nodes run a keeper. A call that stays due is made again after pauses that double, up to an hour.
  */
 public interface Keeper extends AutoCloseable {
-    /** Names the query for what is due; usually its constructor, as in {@code Entitlement.Due::new}. */
+    /** Names the query for what is due; usually its constructor, as in {@code Due::new}. */
     @FunctionalInterface
     interface Agenda {
-        /** The query for the calls that are due at a time of the ledger. May block. */
+        /** The query for the calls that are due at a time of the ledger. */
         Query<? extends List<? extends Call<?>>> dueAt(Instant now);
     }
 

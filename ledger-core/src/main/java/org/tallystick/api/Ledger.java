@@ -168,6 +168,7 @@ public interface Ledger extends AutoCloseable {
      * @param account sends them, at most 256 at once
      * @param every the mean pause between two questions to the contract; at least 10 ms
      * @param report receives what became of each call, one after another; may block
+     * @throws IllegalArgumentException when this node has no contract with the query
      */
     Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report);
 

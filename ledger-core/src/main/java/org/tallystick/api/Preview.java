@@ -59,7 +59,9 @@ public record Preview(
     }
 
     private List<String> effects() {
-        return Stream.concat(obstacle.stream(), changes.stream().map(ValueChange::toString))
+        return Stream.concat(
+                        obstacle.stream().map(why -> "WOULD REVERT: " + why),
+                        changes.stream().map(ValueChange::toString))
                 .toList();
     }
 

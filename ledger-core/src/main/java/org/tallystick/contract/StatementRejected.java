@@ -18,9 +18,9 @@ public record StatementRejected(Cause cause) implements Reason {
         @Label(in = "en", value = "its time is over")
         @Label(in = "nl", value = "de tijd ervan is voorbij")
         EXPIRED,
-        /** In words: another account may submit it. */
-        @Label(in = "en", value = "another account may submit it")
-        @Label(in = "nl", value = "een ander account mag hem indienen")
+        /** In words: only another account may submit it. */
+        @Label(in = "en", value = "only another account may submit it")
+        @Label(in = "nl", value = "alleen een ander account mag hem indienen")
         OTHER_SUBMITTER,
         /** In words: it was used before. */
         @Label(in = "en", value = "it was used before")

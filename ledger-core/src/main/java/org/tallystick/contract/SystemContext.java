@@ -16,7 +16,7 @@ public interface SystemContext extends CallContext {
     /** Whether a contract is in force and has a call of a name; the empty name stands for any. */
     boolean hasCall(String contract, String call);
 
-    /** Replaces the keys of an account; for the contract {@code accounts}. */
+    /** Replaces the keys of an account; for {@code AccountsContract}. */
     void setAccount(AccountId account, AccountRecord keys);
 
     /**

@@ -110,7 +110,10 @@ public record ContractSchema(
             if (name.startsWith(field.name() + ".") && value.values().get(i) instanceof RecordValue nested) {
                 return shown(nested, name.substring(field.name().length() + 1), language);
             } else if (field.name().equals(name)) {
-                String text = String.valueOf(value.values().get(i));
+                Object shown = value.values().get(i);
+                String text = shown instanceof Optional<?> maybe
+                        ? maybe.map(Object::toString).orElse("-")
+                        : String.valueOf(shown);
                 return field.type() instanceof FieldType.Choice choice
                         ? label(choice.name() + "." + text, language).orElse(text)
                         : text;

@@ -1,5 +1,6 @@
 package org.tallystick.examples.upgrade;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -87,7 +88,8 @@ final class UpgradeCluster implements AutoCloseable {
         addresses.put(
                 number,
                 new InetSocketAddress(
-                        "127.0.0.1", Integer.parseInt(node.listenAddress().replaceFirst(".*:", ""))));
+                        InetAddress.getLoopbackAddress(),
+                        Integer.parseInt(node.listenAddress().replaceFirst(".*:", ""))));
         nodes.put(number, node);
         return node;
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -56,13 +57,23 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.entitlement.Entitlement;
+import org.tallystick.examples.entitlement.EntitlementRecords.Admit;
 import org.tallystick.examples.entitlement.EntitlementRecords.Booking;
+import org.tallystick.examples.entitlement.EntitlementRecords.Confirm;
 import org.tallystick.examples.entitlement.EntitlementRecords.Consent;
+import org.tallystick.examples.entitlement.EntitlementRecords.Due;
+import org.tallystick.examples.entitlement.EntitlementRecords.Issue;
+import org.tallystick.examples.entitlement.EntitlementRecords.Join;
 import org.tallystick.examples.entitlement.EntitlementRecords.Owner;
+import org.tallystick.examples.entitlement.EntitlementRecords.Pay;
 import org.tallystick.examples.entitlement.EntitlementRecords.PaymentId;
 import org.tallystick.examples.entitlement.EntitlementRecords.Product;
 import org.tallystick.examples.entitlement.EntitlementRecords.Purchase;
+import org.tallystick.examples.entitlement.EntitlementRecords.Refund;
 import org.tallystick.examples.entitlement.EntitlementRecords.Scheme;
+import org.tallystick.examples.entitlement.EntitlementRecords.SetScheme;
+import org.tallystick.examples.entitlement.EntitlementRecords.ShopOf;
+import org.tallystick.examples.entitlement.EntitlementRecords.Spendable;
 import org.tallystick.examples.entitlement.EntitlementRecords.State;
 import org.tallystick.examples.entitlement.EntitlementRecords.Terms;
 import org.tallystick.examples.upgrade.Visits;
@@ -232,6 +243,11 @@ class GovernedLedgerTest {
 
         await().atMost(PATIENCE).until(() -> late.health() instanceof Health.Failed);
         assertThat(late.head().height()).isLessThan(height);
+        assertThat(cluster.account(3)
+                        .call(new Visits.Visit(1))
+                        .get(10, TimeUnit.SECONDS)
+                        .toString())
+                .contains("NOT_RUNNING");
         assertThat(late.query(new Visits.VisitorsOf(1)).get()).isEqualTo(1);
         assertThat(ledger.config().epoch()).isZero();
         Proof schema = ledger.prove(ProofRequest.ledgerValue(StateKeys.schema(new Visits().id())))
@@ -397,18 +413,12 @@ class GovernedLedgerTest {
         Amount all = Amount.of(30_000);
         cluster.decide(grant(Entitlement.ISSUER, town, "delft"));
         Instant end = ledger.head().timestamp().plus(Duration.ofDays(365));
-        call(
-                town,
-                new Entitlement.SetScheme(
-                        SCHEME, new Terms(Instant.EPOCH, end, all, all, Amount.of(2), 1), State.ACTIVE));
-        call(town, new Entitlement.Admit(SCHEME, shop.id(), true, List.of()));
-        call(town, new Entitlement.Issue(new Owner(SCHEME, Hash.ZERO), card, all));
+        call(town, new SetScheme(SCHEME, new Terms(Instant.EPOCH, end, all, all, Amount.of(2), 1), State.ACTIVE));
+        call(town, new Admit(SCHEME, shop.id(), true, List.of()));
+        call(town, new Issue(new Owner(SCHEME, Hash.ZERO), card, all));
         Consent consent =
                 new Consent(new Purchase(SCHEME, shop.id(), new Product("bicycle"), Amount.of(9_000), true), 1, end);
-        assertThat(call(
-                        shop,
-                        new Entitlement.Pay(
-                                ledger.records(Consent.class).sign(ledger.chainId(), consent, card, phone))))
+        assertThat(call(shop, new Pay(ledger.records(Consent.class).sign(ledger.chainId(), consent, card, phone))))
                 .isEqualTo(Booking.RESERVED);
         return new PaymentId(card, 1);
     }
@@ -421,7 +431,7 @@ class GovernedLedgerTest {
         AccountClient ofDelft = cluster.account(0);
         AccountClient ofLeiden = cluster.account(1);
         PaymentId payment = reserve(shop);
-        call(shop, new Entitlement.Confirm(payment));
+        call(shop, new Confirm(payment));
         cluster.decide(
                 grant(AccessContract.STOPPER, ofDelft, "delft"), grant(AccessContract.STOPPER, ofLeiden, "leiden"));
 
@@ -434,12 +444,12 @@ class GovernedLedgerTest {
                 .get()
                 .resultOrThrow();
 
-        Call<Void> leave = new Entitlement.Join(SCHEME, false, List.of());
+        Call<Void> leave = new Join(SCHEME, false, List.of());
         assertThatExceptionOfType(RevertedException.class)
                 .isThrownBy(() -> call(shop, leave))
                 .satisfies(e -> assertThat(e.reason()).contains(new AccessContract.Stopped("leak", tomorrow)));
-        call(shop, new Entitlement.Refund(payment, Amount.of(1_000)));
-        var spendable = new Entitlement.Spendable(SCHEME, tomorrow);
+        call(shop, new Refund(payment, Amount.of(1_000)));
+        var spendable = new Spendable(SCHEME, tomorrow);
         var verified = (VerificationResult.Verified) LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
                 .verify(cluster.node(1).prove(spendable).get().resultOrThrow());
         assertThat(verified.answer(new Entitlement(), spendable)).isEqualTo(Amount.of(22_000));
@@ -461,7 +471,7 @@ class GovernedLedgerTest {
 
         for (Ledger ledger : cluster.all()) {
             AccountClient account = ledger.account(newKey());
-            Keeper keeper = ledger.keeper(account, Duration.ofSeconds(1), Entitlement.Due::new, log::add);
+            Keeper keeper = ledger.keeper(account, Duration.ofSeconds(1), Due::new, log::add);
             keepers.add(keeper);
         }
 
@@ -469,11 +479,8 @@ class GovernedLedgerTest {
                 .until(() ->
                         log.stream().anyMatch(result -> result.receiptOrThrow().succeeded()));
         keepers.forEach(Keeper::close);
-        assertThat(log).allMatch(result -> result.call().equals(new Entitlement.Confirm(payment)));
-        assertThat(cluster.node(0)
-                        .query(new Entitlement.ShopOf(SCHEME, shop.id()))
-                        .get()
-                        .earned())
+        assertThat(log).allMatch(result -> result.call().equals(new Confirm(payment)));
+        assertThat(cluster.node(0).query(new ShopOf(SCHEME, shop.id())).get().earned())
                 .isEqualTo(Amount.of(9_000));
     }
 }

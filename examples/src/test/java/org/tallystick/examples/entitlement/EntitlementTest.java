@@ -27,6 +27,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.entitlement.EntitlementRecords.Admission;
 import org.tallystick.examples.entitlement.EntitlementRecords.Admit;
+import org.tallystick.examples.entitlement.EntitlementRecords.AlreadyBooked;
 import org.tallystick.examples.entitlement.EntitlementRecords.AlreadyIssued;
 import org.tallystick.examples.entitlement.EntitlementRecords.Blocked;
 import org.tallystick.examples.entitlement.EntitlementRecords.Booking;
@@ -35,6 +36,7 @@ import org.tallystick.examples.entitlement.EntitlementRecords.Cancel;
 import org.tallystick.examples.entitlement.EntitlementRecords.Confirm;
 import org.tallystick.examples.entitlement.EntitlementRecords.Consent;
 import org.tallystick.examples.entitlement.EntitlementRecords.Correct;
+import org.tallystick.examples.entitlement.EntitlementRecords.Due;
 import org.tallystick.examples.entitlement.EntitlementRecords.Issue;
 import org.tallystick.examples.entitlement.EntitlementRecords.Join;
 import org.tallystick.examples.entitlement.EntitlementRecords.LimitReached;
@@ -54,12 +56,14 @@ import org.tallystick.examples.entitlement.EntitlementRecords.PlanOf;
 import org.tallystick.examples.entitlement.EntitlementRecords.Product;
 import org.tallystick.examples.entitlement.EntitlementRecords.Purchase;
 import org.tallystick.examples.entitlement.EntitlementRecords.Refund;
+import org.tallystick.examples.entitlement.EntitlementRecords.Reimburse;
 import org.tallystick.examples.entitlement.EntitlementRecords.RightOf;
 import org.tallystick.examples.entitlement.EntitlementRecords.Scheme;
 import org.tallystick.examples.entitlement.EntitlementRecords.SetCard;
 import org.tallystick.examples.entitlement.EntitlementRecords.SetLimits;
 import org.tallystick.examples.entitlement.EntitlementRecords.SetScheme;
 import org.tallystick.examples.entitlement.EntitlementRecords.SoldOut;
+import org.tallystick.examples.entitlement.EntitlementRecords.Spendable;
 import org.tallystick.examples.entitlement.EntitlementRecords.State;
 import org.tallystick.examples.entitlement.EntitlementRecords.Terms;
 import org.tallystick.examples.entitlement.EntitlementRecords.TooSmall;
@@ -198,7 +202,7 @@ class EntitlementTest {
         Pay request = new Pay(bench.sign(phone, consent));
         Instant first = bench.now();
         assertThat(bench.call(shop, request)).isEqualTo(Booking.PAID);
-        assertReverts(new Entitlement.AlreadyBooked(Booking.PAID, first), () -> bench.call(shop, request));
+        assertReverts(new AlreadyBooked(Booking.PAID, first), () -> bench.call(shop, request));
         assertThat(budget().paid()).isEqualTo(Amount.of(500));
         Consent other = new Consent(purchase(ANYTHING, 600, false), 7, consent.validUntil());
         assertReverts(
@@ -365,7 +369,7 @@ class EntitlementTest {
             long[] sum = sums.computeIfAbsent(payment.person(), key -> new long[3]);
             long units = payment.purchase().amount().units();
             switch (payment.booking()) {
-                case RESERVED, HELD -> sum[0] += units;
+                case RESERVED, HELD, CLAIMED -> sum[0] += units;
                 case PAID -> sum[1] += units;
                 case CANCELLED -> {}
             }
@@ -396,7 +400,7 @@ class EntitlementTest {
 
     @Test
     void aBillIsReimbursedOnceAndOnlyWhenTheIssuerApproves() throws Exception {
-        Entitlement.Reimburse bill = new Entitlement.Reimburse(SCHEME, 1, BICYCLE, Amount.of(700));
+        Reimburse bill = new Reimburse(SCHEME, 1, BICYCLE, Amount.of(700));
         PaymentId id = new PaymentId(phone, 1);
         bench.call(phone, bill);
         bench.advance(Duration.ofDays(20));
@@ -415,16 +419,16 @@ class EntitlementTest {
         bench.call(
                 GovernanceContract.ACCOUNT, new AccessContract.Stop(new AccessContract.Veto("entitlement", ""), halt));
         bench.advance(Duration.ofDays(23));
-        assertThat(bench.query(new Entitlement.Due(bench.now()))).isEmpty();
+        assertThat(bench.query(new Due(bench.now()))).isEmpty();
         bench.advance(Duration.ofDays(1));
-        assertThat(bench.query(new Entitlement.Due(bench.now()))).containsExactly(new Confirm(reserved));
+        assertThat(bench.query(new Due(bench.now()))).containsExactly(new Confirm(reserved));
         assertNeedsRole(Entitlement.ISSUER, () -> bench.call(phone, new Cancel(reserved)));
 
         bench.advance(Duration.ofDays(285));
         pay(phone, purchase(ANYTHING, 900, false));
-        assertThat(bench.query(new Entitlement.Spendable(SCHEME, bench.now()))).isEqualTo(Amount.of(29_000));
+        assertThat(bench.query(new Spendable(SCHEME, bench.now()))).isEqualTo(Amount.of(29_000));
         bench.advance(Duration.ofDays(1));
-        assertThat(bench.query(new Entitlement.Spendable(SCHEME, bench.now()))).isEqualTo(Amount.ZERO);
+        assertThat(bench.query(new Spendable(SCHEME, bench.now()))).isEqualTo(Amount.ZERO);
     }
 
     @Test

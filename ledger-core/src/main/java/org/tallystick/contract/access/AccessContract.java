@@ -99,9 +99,23 @@ public final class AccessContract extends RecordContract {
     }
 
     /** Gives an account a role, or the one that it has other terms. The sender must have the admin role there. */
-    @Label(in = "en", value = "Grant {holder.account} the role {holder.role} in \"{holder.scope}\".")
-    @Label(in = "nl", value = "Geef {holder.account} de rol {holder.role} in \"{holder.scope}\".")
-    public record Grant(Holder holder, Terms terms) implements Call<Void> {}
+    @Label(
+            in = "en",
+            value =
+                    "Grant {holder.account} the role {holder.role} in \"{holder.scope}\"; limit {terms.upTo}, end {terms.until}.")
+    @Label(
+            in = "nl",
+            value =
+                    "Geef {holder.account} de rol {holder.role} in \"{holder.scope}\"; limiet {terms.upTo}, einde {terms.until}.")
+    public record Grant(Holder holder, Terms terms) implements Call<Void> {
+        /** Rejects a stopper that could stop nothing. */
+        public Grant {
+            if (holder.role().equals(STOPPER)
+                    && (holder.scope().isEmpty() || holder.scope().contains("/"))) {
+                throw new IllegalArgumentException("the scope of a stopper is the name of one organisation");
+            }
+        }
+    }
 
     /** Takes a role from an account. The sender must have the admin role there. */
     @Label(in = "en", value = "Revoke the role {holder.role} in \"{holder.scope}\" of {holder.account}.")
@@ -218,9 +232,10 @@ public final class AccessContract extends RecordContract {
     public record GovernorsOnly() implements Reason {}
 
     /** What is to stop does not exist. */
-    @Label(in = "en", value = "The ledger has no such contract, or it has no call of this name.")
-    @Label(in = "nl", value = "Het grootboek heeft dit contract niet, of het kent deze aanroep niet.")
-    public record UnknownCall() implements Reason {}
+    @Label(in = "en", value = "The ledger has no contract {contract} with a call \"{call}\".")
+    @Label(in = "nl", value = "Het grootboek heeft geen contract {contract} met een aanroep \"{call}\".")
+    public record UnknownCall(
+            @MaxBytes(64) String contract, @MaxBytes(64) String call) implements Reason {}
 
     /** The governors are the last admin of {@link #ROOT}, and keep it. */
     @Label(in = "en", value = "The governors cannot lose the role root.")
@@ -339,7 +354,7 @@ public final class AccessContract extends RecordContract {
         require(
                 ((SystemContext) context)
                         .hasCall(call.veto().contract(), call.halt().call()),
-                new UnknownCall());
+                new UnknownCall(call.veto().contract(), call.halt().call()));
         String organisation = call.veto().organisation();
         List<StopRequest> all = new ArrayList<>(requests(context, call.veto().contract()));
         all.removeIf(one -> !isStopper(context, one.account(), one.organisation())
@@ -371,14 +386,11 @@ public final class AccessContract extends RecordContract {
         stops.update(context, target, Stops.NONE, old -> old.after(all, context.timestamp()));
     }
 
-    /** A role for everywhere would let one account speak for two organisations. */
     private boolean isStopper(CallContext context, AccountId account, String organisation) {
         return account.equals(GovernanceContract.ACCOUNT)
-                || (!organisation.isEmpty()
-                        && !organisation.contains("/")
-                        && holders.get(context, new Holder(STOPPER, account, organisation))
-                                .filter(terms -> terms.cover(Amount.ZERO, context.timestamp()))
-                                .isPresent());
+                || holders.get(context, new Holder(STOPPER, account, organisation))
+                        .filter(terms -> terms.cover(Amount.ZERO, context.timestamp()))
+                        .isPresent();
     }
 
     private void requireStopper(CallContext context, String organisation) throws ContractRevert {

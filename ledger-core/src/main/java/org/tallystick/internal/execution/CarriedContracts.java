@@ -33,7 +33,7 @@ import org.tallystick.schema.SchemaEvolution;
 /** All versions of contracts that a node has, and which of them execute after a block. Safe for use by several threads. */
 public final class CarriedContracts {
     private final List<Contract<?>> all; // by ascending version
-    private final Map<Contract<?>, Hash> fingerprints = new IdentityHashMap<>();
+    private final IdentityHashMap<Contract<?>, Hash> fingerprints = new IdentityHashMap<>();
     private final Map<ContractId, RecordContract> newest = new HashMap<>();
     private final Map<Class<?>, RecordContract> byRecord;
     private final Versions first;

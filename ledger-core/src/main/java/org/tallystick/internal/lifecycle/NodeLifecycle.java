@@ -65,7 +65,7 @@ public final class NodeLifecycle {
         Phase now = phase.get();
         while (now instanceof Phase.Running || now instanceof Phase.Starting) {
             if (phase.compareAndSet(now, new Phase.Failed(failure))) {
-                LOG.error("node {} has FAILED and left the network: {}", name, failure);
+                LOG.error("node {} has FAILED and left the network: {}", name, failure.suggestion());
                 onFailure.forEach(action -> action.accept(failure));
                 return;
             }

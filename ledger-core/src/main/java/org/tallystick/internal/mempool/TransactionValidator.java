@@ -70,7 +70,10 @@ public final class TransactionValidator {
         try {
             contract.get().decode(body.call());
         } catch (ContractRevert e) {
-            return reject(Reason.BAD_CALL, "contract " + body.contract() + " cannot read the call: " + e.getMessage());
+            return reject(
+                    Reason.BAD_CALL,
+                    "version " + contract.get().version() + " of contract " + body.contract()
+                            + " cannot read the call: " + e.getMessage());
         } catch (Throwable e) { // an Error too, as anybody may send such a call
             return reject(
                     Reason.BAD_CALL,

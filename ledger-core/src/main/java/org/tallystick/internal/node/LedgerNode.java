@@ -221,6 +221,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report) {
+        records(agenda.dueAt(now()).getClass()); // so that an unknown query fails here, not in each round
         return new PollingKeeper(
                         account,
                         every,

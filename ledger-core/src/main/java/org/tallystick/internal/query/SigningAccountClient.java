@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitException;
@@ -124,12 +125,18 @@ public record SigningAccountClient(
             boolean again = result instanceof SubmitResult.Rejected rejected
                     && rejected.rejection().isTransient()
                     && rejected.rejection().reason() != Rejection.Reason.SEQUENCE_TAKEN
-                    && lanes.now() < transaction.body().validUntil();
+                    && lanes.now() < transaction.body().validUntil()
+                    && !hasFailed(rejected.rejection());
             return again
                     ? pauses.after(RETRY)
                             .thenCompose(open ->
                                     open ? submitUntilKnown(transaction) : CompletableFuture.completedFuture(result))
                     : CompletableFuture.completedFuture(result);
         });
+    }
+
+    /** A node that has failed never runs again, so its caller should turn to another at once. */
+    private boolean hasFailed(Rejection rejection) {
+        return rejection.reason() == Rejection.Reason.NOT_RUNNING && ledger.health() instanceof Health.Failed;
     }
 }

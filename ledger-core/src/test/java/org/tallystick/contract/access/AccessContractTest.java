@@ -164,7 +164,8 @@ class AccessContractTest {
         grant(GOVERNORS, "stopper", chief, "delft", Terms.UNLIMITED);
         grant(GOVERNORS, "stopper", chief, "leiden", Terms.UNLIMITED);
         grant(GOVERNORS, "stopper", clerk, "leiden", Terms.UNLIMITED);
-        grant(GOVERNORS, "stopper", clerk, AccessContract.EVERYWHERE, Terms.UNLIMITED);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> grant(GOVERNORS, "stopper", clerk, AccessContract.EVERYWHERE, Terms.UNLIMITED));
         assertMissing("stopper", () -> stop(clerk, "delft", "", Duration.ofDays(1)));
         stop(chief, "delft", "", Duration.ofDays(2));
         stop(chief, "leiden", "", Duration.ofDays(2));

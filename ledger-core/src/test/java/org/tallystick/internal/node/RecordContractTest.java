@@ -239,7 +239,7 @@ class RecordContractTest {
                 .withMessageContaining("bell version 1 has other records here than on the ledger");
         assertThatExceptionOfType(LedgerException.class)
                 .isThrownBy(new SoloLedger()
-                        .parameters(Parameters.DEFAULT.toBuilder().protocol(2).build())::open)
-                .withMessageContaining("protocol 2");
+                        .parameters(Parameters.DEFAULT.toBuilder().protocol(99).build())::open)
+                .withMessageContaining("protocol 99");
     }
 }
