@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimProbe;
 
@@ -23,8 +23,8 @@ final class LabMeter implements SimProbe {
     private boolean over;
 
     @Override
-    public void event(int machine, long now, Event event) {
-        if (!over && event instanceof Event.Built built && built.block().isPresent()) {
+    public void event(int machine, long now, EngineEvent event) {
+        if (!over && event instanceof EngineEvent.Built built && built.block().isPresent()) {
             proposed.putIfAbsent(built.block().get().hash(), now);
         }
     }

@@ -9,8 +9,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
@@ -37,17 +37,17 @@ final class BftProtocol implements ConsensusProtocol {
     }
 
     @Override
-    public void handle(Event event, Consumer<Effect> effects) {
-        if (event instanceof Event.Start start) {
+    public void handle(EngineEvent event, Consumer<Effect> effects) {
+        if (event instanceof EngineEvent.Start start) {
             readyTransactions = start.readyTransactions();
             begin(start, false, effects);
-        } else if (event instanceof Event.Received received) {
+        } else if (event instanceof EngineEvent.Received received) {
             received(received, effects);
-        } else if (event instanceof Event.Finalized finalized
+        } else if (event instanceof EngineEvent.Finalized finalized
                 && finalized.outlook().config().epoch() > epoch.committee().epoch()) {
             enter(finalized, effects);
         } else {
-            if (event instanceof Event.PendingTransactions work) {
+            if (event instanceof EngineEvent.PendingTransactions work) {
                 readyTransactions = work.readyTransactions();
             }
             epoch.handle(event, effects);
@@ -55,7 +55,7 @@ final class BftProtocol implements ConsensusProtocol {
     }
 
     /** Begins the epoch of which the instance has been made. */
-    private void begin(Event.Start start, boolean vouched, Consumer<Effect> effects) {
+    private void begin(EngineEvent.Start start, boolean vouched, Consumer<Effect> effects) {
         laterRecords = Journal.after(start.journal(), epoch.committee().epoch());
         boolean atTheBeginning = !start.head()
                 .engineFields()
@@ -68,14 +68,14 @@ final class BftProtocol implements ConsensusProtocol {
     }
 
     /** The last block of the epoch is final and on disk: views restart, and nothing of the old epoch counts. */
-    private void enter(Event.Finalized last, Consumer<Effect> effects) {
+    private void enter(EngineEvent.Finalized last, Consumer<Effect> effects) {
         boolean vouched = epoch.vouchesForNext();
         for (int timer = Timers.FIRST; timer <= Timers.LAST; timer++) {
             effects.accept(new Effect.CancelTimer(timer));
         }
         List<VoteJournal.Entry> records = laterRecords;
         epoch = new EpochProtocol(context.in(last.outlook().config()), this::nextRequest);
-        Event.Start start = new Event.Start(
+        EngineEvent.Start start = new EngineEvent.Start(
                 last.head(), last.hash(), last.certificate(), records, readyTransactions, last.outlook());
         begin(start, vouched, effects);
         early.take(epoch.committee().epoch()).forEach(message -> epoch.handle(message, effects));
@@ -86,7 +86,7 @@ final class BftProtocol implements ConsensusProtocol {
      * each other for ever. Those of the next one are kept for a while, as their sender is only a little faster. What was
      * only passed on counts in this epoch alone: the relay has neither asked nor is ahead.
      */
-    private void received(Event.Received message, Consumer<Effect> effects) {
+    private void received(EngineEvent.Received message, Consumer<Effect> effects) {
         long now = epoch.committee().epoch();
         long named = MessageCodec.epochOf(message.message());
         if (named == now || named < 0) {

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.model.NodeId;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 
 /**
  * Messages of the coming epoch, from nodes that are in it a moment earlier: a few of each, and few bytes in all. What
@@ -16,11 +16,11 @@ final class EarlyMessages {
     private static final int MESSAGES = 8;
     private static final long BYTES = 4L << 20;
 
-    private final Map<NodeId, List<Event.Received>> bySender = new LinkedHashMap<>();
+    private final Map<NodeId, List<EngineEvent.Received>> bySender = new LinkedHashMap<>();
     private long bytes;
 
-    void add(Event.Received message) {
-        List<Event.Received> kept = bySender.get(message.from());
+    void add(EngineEvent.Received message) {
+        List<EngineEvent.Received> kept = bySender.get(message.from());
         boolean full = kept == null ? bySender.size() >= SENDERS : kept.size() >= MESSAGES;
         if (full || bytes + message.message().size() > BYTES) {
             return;
@@ -30,8 +30,8 @@ final class EarlyMessages {
     }
 
     /** Those of an epoch, by sender in the order of coming; all others are forgotten. */
-    List<Event.Received> take(long epoch) {
-        List<Event.Received> taken = new ArrayList<>();
+    List<EngineEvent.Received> take(long epoch) {
+        List<EngineEvent.Received> taken = new ArrayList<>();
         bySender.values()
                 .forEach(messages -> messages.stream()
                         .filter(message -> MessageCodec.epochOf(message.message()) == epoch)

@@ -11,8 +11,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 
 /**
  * One validator's or observer's part in the protocol in one epoch. Events change what is known; then every rule looks at
@@ -69,13 +69,13 @@ final class EpochProtocol {
      * @param vouched whether this node's journal is known to have all its votes up to the epoch before
      * @param over whether this node has voted in a later epoch, so that this one is over for it
      */
-    void start(Event.Start start, boolean vouched, boolean over, Consumer<Effect> effects) {
+    void start(EngineEvent.Start start, boolean vouched, boolean over, Consumer<Effect> effects) {
         core.out().open(effects);
         recovery.start(start, vouched, over);
         settle();
     }
 
-    void handle(Event event, Consumer<Effect> effects) {
+    void handle(EngineEvent event, Consumer<Effect> effects) {
         core.out().open(effects);
         if (apply(event)) {
             settle();
@@ -102,25 +102,25 @@ final class EpochProtocol {
     }
 
     /** False when nothing has changed that any rule looks at. */
-    private boolean apply(Event event) {
-        if (event instanceof Event.Received received) {
+    private boolean apply(EngineEvent event) {
+        if (event instanceof EngineEvent.Received received) {
             // The origin of a relayed message is unknown; as if from this node itself, nothing counts of it but
             // signatures.
             return received(received.relayed() ? self : received.from(), received.message());
-        } else if (event instanceof Event.Verified verified) {
+        } else if (event instanceof EngineEvent.Verified verified) {
             desk.answered(verified.request(), verified.allGood());
-        } else if (event instanceof Event.Checked checked) {
+        } else if (event instanceof EngineEvent.Checked checked) {
             core.blocks().checked(checked.block(), checked.result());
-        } else if (event instanceof Event.Built built) {
+        } else if (event instanceof EngineEvent.Built built) {
             proposer.built(built);
-        } else if (event instanceof Event.TimerFired fired) {
+        } else if (event instanceof EngineEvent.TimerFired fired) {
             fired(fired.timer());
-        } else if (event instanceof Event.PendingTransactions work) {
+        } else if (event instanceof EngineEvent.PendingTransactions work) {
             core.setReadyTransactions(work.readyTransactions());
             proposer.workChanged();
-        } else if (event instanceof Event.Finalized finalized) {
+        } else if (event instanceof EngineEvent.Finalized finalized) {
             finalized(finalized);
-        } else if (event instanceof Event.PeerConnected connected) {
+        } else if (event instanceof EngineEvent.PeerConnected connected) {
             guard.connected(connected.peer());
             resender.greet(connected.peer());
         }
@@ -207,7 +207,7 @@ final class EpochProtocol {
     }
 
     /** A block is final and on disk: everything of earlier views and heights is over. */
-    private void finalized(Event.Finalized event) {
+    private void finalized(EngineEvent.Finalized event) {
         BlockHeader head = event.head();
         Hash hash = event.hash();
         ViewTable views = core.views();

@@ -3,7 +3,7 @@ package org.tallystick.consensus.bft;
 import java.util.function.LongSupplier;
 import org.tallystick.consensus.bft.ViewTable.Standing;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
@@ -155,7 +155,7 @@ final class Proposer {
     }
 
     /** Takes the block that was built; a late one is discarded. */
-    void built(Event.Built event) {
+    void built(EngineEvent.Built event) {
         if (event.request() != building) {
             return;
         }

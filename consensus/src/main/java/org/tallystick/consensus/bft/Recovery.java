@@ -1,7 +1,7 @@
 package org.tallystick.consensus.bft;
 
 import org.tallystick.model.BlockHeader;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 
 /** Rebuilds the state from the store's head and the journal (rule: durable before sent, second half). */
 final class Recovery {
@@ -15,7 +15,7 @@ final class Recovery {
         this.guard = guard;
     }
 
-    void start(Event.Start start, boolean vouched, boolean over) {
+    void start(EngineEvent.Start start, boolean vouched, boolean over) {
         BlockHeader head = start.head();
         ViewTable views = core.views();
         Certificate certificate = BftFinalityVerifier.read(core.codec(), start.certificate());

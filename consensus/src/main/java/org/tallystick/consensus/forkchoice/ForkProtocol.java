@@ -10,8 +10,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 
 /**
  * One node's part in an engine that chooses the heaviest chain. Events change what is known; then the tree, finality, the
@@ -39,39 +39,39 @@ public final class ForkProtocol implements ConsensusProtocol {
     }
 
     @Override
-    public void handle(Event event, Consumer<Effect> effects) {
+    public void handle(EngineEvent event, Consumer<Effect> effects) {
         out.open(effects);
         apply(event);
         settle();
     }
 
-    private void apply(Event event) {
-        if (event instanceof Event.Received received) {
+    private void apply(EngineEvent event) {
+        if (event instanceof EngineEvent.Received received) {
             received(received);
-        } else if (event instanceof Event.Verified verified) {
+        } else if (event instanceof EngineEvent.Verified verified) {
             desk.answered(verified.request(), verified.allGood());
-        } else if (event instanceof Event.Checked checked) {
+        } else if (event instanceof EngineEvent.Checked checked) {
             tree.checked(checked.block(), checked.result());
-        } else if (event instanceof Event.Built built) {
+        } else if (event instanceof EngineEvent.Built built) {
             producer.built(built);
-        } else if (event instanceof Event.Computed computed) {
+        } else if (event instanceof EngineEvent.Computed computed) {
             producer.computed(computed.request(), computed.result());
-        } else if (event instanceof Event.TimerFired fired) {
+        } else if (event instanceof EngineEvent.TimerFired fired) {
             fired(fired.timer());
-        } else if (event instanceof Event.PendingTransactions work) {
+        } else if (event instanceof EngineEvent.PendingTransactions work) {
             core.setReadyTransactions(work.readyTransactions());
             producer.workChanged();
-        } else if (event instanceof Event.Finalized finalized) {
+        } else if (event instanceof EngineEvent.Finalized finalized) {
             finalized(finalized.head(), finalized.hash());
-        } else if (event instanceof Event.PeerConnected connected) {
+        } else if (event instanceof EngineEvent.PeerConnected connected) {
             exchange.greet(connected.peer());
             producer.connected(connected.peer());
-        } else if (event instanceof Event.Start start) {
+        } else if (event instanceof EngineEvent.Start start) {
             start(start);
         }
     }
 
-    private void start(Event.Start start) {
+    private void start(EngineEvent.Start start) {
         core.setReadyTransactions(start.readyTransactions());
         tree.setRoot(start.head(), start.headHash());
         head = start.headHash();
@@ -107,7 +107,7 @@ public final class ForkProtocol implements ConsensusProtocol {
     }
 
     /** Nothing that comes from the network throws; what cannot be read is ignored. */
-    private void received(Event.Received received) {
+    private void received(EngineEvent.Received received) {
         ForkMessage decoded;
         try {
             decoded = core.codec().decode(received.message());

@@ -3,8 +3,8 @@ package org.tallystick.consensus.forkchoice;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 
 /** The part of an engine that makes blocks, and handles its own events. Called on the engine's thread. */
 public interface Producer {
@@ -18,7 +18,7 @@ public interface Producer {
     void workChanged();
 
     /** Answers a request to build. */
-    void built(Event.Built built);
+    void built(EngineEvent.Built built);
 
     /** Answers a request to compute. */
     default void computed(long request, Bytes result) {}

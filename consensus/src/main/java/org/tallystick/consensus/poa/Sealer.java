@@ -18,8 +18,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
@@ -244,7 +244,7 @@ final class Sealer implements Producer {
     }
 
     @Override
-    public void built(Event.Built built) {
+    public void built(EngineEvent.Built built) {
         Hash parent = buildingOn;
         if (parent == null || built.request() != request) {
             built.block().ifPresent(block -> core.out().emit(new Effect.DiscardBlock(block.hash())));

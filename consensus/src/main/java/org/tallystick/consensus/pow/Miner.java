@@ -11,8 +11,8 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
@@ -101,7 +101,7 @@ final class Miner implements Producer {
     }
 
     @Override
-    public void built(Event.Built built) {
+    public void built(EngineEvent.Built built) {
         if (buildingOn == null || built.request() != request) {
             return;
         }

@@ -11,8 +11,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.testkit.sim.SimCrypto;
 
 /** What faulty validators that understand the protocol share: they read what they hear, and answer as they like. */
@@ -43,9 +43,10 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
     }
 
     @Override
-    public void handle(Event event, Consumer<Effect> sink) {
+    public void handle(EngineEvent event, Consumer<Effect> sink) {
         effects = sink;
-        if (event instanceof Event.Finalized last && last.outlook().config().epoch() > committee.epoch()) {
+        if (event instanceof EngineEvent.Finalized last
+                && last.outlook().config().epoch() > committee.epoch()) {
             committee = new Committee(context.in(last.outlook().config()));
             codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
         }
@@ -54,7 +55,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
                 sink.accept(effect);
             }
         });
-        if (event instanceof Event.Received received && committee.isMember()) {
+        if (event instanceof EngineEvent.Received received && committee.isMember()) {
             items(received.message()).forEach(this::heard);
         }
     }

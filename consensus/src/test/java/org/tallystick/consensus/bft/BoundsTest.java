@@ -6,7 +6,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.testkit.MockSigner;
 
@@ -142,17 +142,17 @@ class BoundsTest {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
             }
             int size = random.nextInt(3) == 0 ? random.nextInt(bytes.length) : bytes.length;
-            probe.handle(new Event.Received(probe.node(random.nextInt(4)), Bytes.copyOf(bytes, 0, size)));
+            probe.handle(new EngineEvent.Received(probe.node(random.nextInt(4)), Bytes.copyOf(bytes, 0, size)));
         }
         assertThat(probe.effects(Effect.ReportEquivocation.class)).isEmpty();
     }
 
     @Test
     void answersToQuestionsNeverAskedAreIgnored() {
-        probe.handle(new Event.Verified(99, true));
-        probe.handle(new Event.Built(
+        probe.handle(new EngineEvent.Verified(99, true));
+        probe.handle(new EngineEvent.Built(
                 99, java.util.Optional.of(probe.block(3, genesis, 5)), java.util.Optional.of(probe.ledger.outlook())));
-        probe.handle(new Event.Checked(
+        probe.handle(new EngineEvent.Checked(
                 genesis.hash(), new org.tallystick.spi.consensus.CheckResult.Valid(probe.ledger.outlook())));
         assertThat(probe.sent()).isEmpty();
     }

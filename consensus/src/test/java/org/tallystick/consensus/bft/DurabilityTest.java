@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.VoteJournal;
 
@@ -162,7 +162,7 @@ class DurabilityTest {
         ProposedBlock block = probe.block(6, genesis, 5);
         probe.ledger.check(block, true, probe.now);
         probe.ledger.finish(block.hash(), probe.codec.encode(probe.certificate(Probe.finalize(6, block), 0, 1, 2)));
-        probe.handle(new Event.Finalized(
+        probe.handle(new EngineEvent.Finalized(
                 block.header(), block.hash(), probe.ledger.headCertificate(), probe.ledger.outlook()));
         assertThat(probe.status().view()).isEqualTo(7);
         assertThat(probe.timers).isEmpty();

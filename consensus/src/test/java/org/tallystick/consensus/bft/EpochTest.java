@@ -15,9 +15,9 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EpochInfo;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.testkit.MockSigner;
 
@@ -64,7 +64,7 @@ class EpochTest {
     }
 
     private void finish(ProposedBlock last) {
-        probe.handle(new Event.Finalized(
+        probe.handle(new EngineEvent.Finalized(
                 last.header(), last.hash(), probe.ledger.headCertificate(), new EpochInfo(next(), 0)));
     }
 
@@ -166,7 +166,7 @@ class EpochTest {
         }
         assertThat(observer.status().votesNext()).isTrue();
         ProposedBlock first = boundary(observer.block(1, genesis, 5));
-        observer.handle(new Event.Finalized(
+        observer.handle(new EngineEvent.Finalized(
                 first.header(), first.hash(), observer.ledger.headCertificate(), new EpochInfo(next(), 0)));
         assertThat(observer.status().epoch()).isEqualTo(1);
         assertThat(observer.status().role()).isEqualTo(EngineStatus.Role.OBSERVER);
@@ -179,7 +179,7 @@ class EpochTest {
                         MockSigner.numbered(9).publicKey(),
                         new NodeId(MockSigner.numbered(1_009).publicKey())));
         ProposedBlock second = boundary(observer.block(2, first, 6));
-        observer.handle(new Event.Finalized(
+        observer.handle(new EngineEvent.Finalized(
                 second.header(),
                 second.hash(),
                 Bytes.EMPTY,
@@ -202,8 +202,8 @@ class EpochTest {
     void whoIsLateGetsTheProofThatTheEpochIsOver() {
         ProposedBlock last = probe.block(1, genesis, 5);
         Certificate proof = probe.certificate(Probe.finalize(1, last), 0, 1, 2);
-        probe.handle(
-                new Event.Finalized(last.header(), last.hash(), probe.codec.encode(proof), new EpochInfo(next(), 0)));
+        probe.handle(new EngineEvent.Finalized(
+                last.header(), last.hash(), probe.codec.encode(proof), new EpochInfo(next(), 0)));
         probe.effects.clear();
         probe.receive(0, true, probe.vote(0, Subject.nullify(2)));
         assertThat(probe.sent()).singleElement().satisfies(sent -> {
@@ -217,8 +217,8 @@ class EpochTest {
         ProposedBlock last = probe.block(1, genesis, 5);
         Certificate proof = probe.certificate(Probe.finalize(1, last), 0, 1, 2);
         Certificate same = probe.certificate(Probe.finalize(1, last), 1, 2, 3);
-        probe.handle(
-                new Event.Finalized(last.header(), last.hash(), probe.codec.encode(proof), new EpochInfo(next(), 0)));
+        probe.handle(new EngineEvent.Finalized(
+                last.header(), last.hash(), probe.codec.encode(proof), new EpochInfo(next(), 0)));
         probe.effects.clear();
         probe.receive(0, same);
         assertThat(probe.sent()).isEmpty();
@@ -229,13 +229,13 @@ class EpochTest {
     @Test
     void messagesOfTheNextEpochAreKeptForAMoment() {
         MessageCodec later = new MessageCodec(Probe.CHAIN, 1, 4);
-        probe.handle(new Event.Received(probe.node(0), later.encode(new Item.CertificateRequest(0, 0))));
+        probe.handle(new EngineEvent.Received(probe.node(0), later.encode(new Item.CertificateRequest(0, 0))));
         assertThat(probe.effects(Effect.CatchUp.class)).hasSize(1);
         Vote vote = new Vote(
                 Subject.nullify(1),
                 0,
                 MockSigner.numbered(0).sign(Subject.nullify(1).signedMessage(Probe.CHAIN, 1)));
-        probe.handle(new Event.Received(probe.node(0), later.encode(vote)));
+        probe.handle(new EngineEvent.Received(probe.node(0), later.encode(vote)));
         assertThat(probe.effects(Effect.Verify.class)).isEmpty();
         finish(boundary(probe.block(1, genesis, 5)));
         assertThat(probe.effects(Effect.Verify.class)).hasSize(1);
@@ -245,10 +245,10 @@ class EpochTest {
     void whatWasPassedOnOfAnotherEpochCostsWhoPassedItOnNothing() {
         Bytes later = new MessageCodec(Probe.CHAIN, 1, 4).encode(new Item.CertificateRequest(0, 0));
         for (int i = 0; i < 2 * Limits.ANSWERS; i++) {
-            probe.handle(new Event.Received(probe.node(0), later, true));
+            probe.handle(new EngineEvent.Received(probe.node(0), later, true));
         }
         assertThat(probe.effects(Effect.CatchUp.class)).isEmpty();
-        probe.handle(new Event.Received(probe.node(0), later));
+        probe.handle(new EngineEvent.Received(probe.node(0), later));
         assertThat(probe.effects(Effect.CatchUp.class)).as("its own word").hasSize(1);
     }
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
@@ -62,7 +62,7 @@ class LostJournalTest {
                 .filteredOn(sent -> sent.envelope().items().contains(new Item.VoteQuery(3)))
                 .extracting(Probe.Sent::to)
                 .containsExactly(probe.node(1), probe.node(2));
-        probe.handle(new Event.PeerConnected(probe.node(1)));
+        probe.handle(new EngineEvent.PeerConnected(probe.node(1)));
         assertThat(probe.items(Item.VoteQuery.class)).hasSize(3);
     }
 
@@ -197,8 +197,8 @@ class LostJournalTest {
     @Test
     void aRestartedValidatorAsksWhoeverConnectsOnce() {
         Probe voter = Probe.running(4, 3);
-        voter.handle(new Event.PeerConnected(voter.node(0)));
-        voter.handle(new Event.PeerConnected(voter.node(0)));
+        voter.handle(new EngineEvent.PeerConnected(voter.node(0)));
+        voter.handle(new EngineEvent.PeerConnected(voter.node(0)));
         assertThat(voter.items(Item.VoteQuery.class)).hasSize(1);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /** Rule: Lost messages. */
@@ -63,14 +63,14 @@ class LostMessagesTest {
 
     @Test
     void aValidatorThatConnectsGetsWhatIsUnfinishedAtOnce() {
-        probe.handle(new Event.PeerConnected(probe.node(0)));
+        probe.handle(new EngineEvent.PeerConnected(probe.node(0)));
         assertThat(probe.items(Item.VoteQuery.class))
                 .as("only the question for lost votes")
                 .hasSize(1);
         assertThat(probe.sent()).hasSize(1);
         ProposedBlock block = probe.notarized(1, 0, genesis, 5);
         probe.effects.clear();
-        probe.handle(new Event.PeerConnected(probe.node(0)));
+        probe.handle(new EngineEvent.PeerConnected(probe.node(0)));
         assertThat(probe.sent()).singleElement().satisfies(sent -> {
             assertThat(sent.to()).isEqualTo(probe.node(0));
             assertThat(sent.envelope().items()).contains(probe.vote(3, Probe.finalize(1, block)));

@@ -14,8 +14,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
@@ -80,7 +80,7 @@ final class MiniNode {
                 Optional.of(MockSigner.numbered(index)));
         protocol = new BftEngine().create(context);
         reportedWork = ledger.held().size();
-        handle(new Event.Start(
+        handle(new EngineEvent.Start(
                 ledger.head().header(),
                 ledger.head().hash(),
                 ledger.headCertificate(),
@@ -106,13 +106,13 @@ final class MiniNode {
 
     void receive(int from, Bytes message) {
         if (isUp()) {
-            handle(new Event.Received(cluster.validators().get(from).node(), message));
+            handle(new EngineEvent.Received(cluster.validators().get(from).node(), message));
         }
     }
 
     void connected(int peer) {
         if (isUp()) {
-            handle(new Event.PeerConnected(cluster.validators().get(peer).node()));
+            handle(new EngineEvent.PeerConnected(cluster.validators().get(peer).node()));
         }
     }
 
@@ -132,12 +132,12 @@ final class MiniNode {
     private void reportWork() {
         int now = ledger.held().size();
         if (now > reportedWork || (now == 0 && reportedWork > 0)) {
-            handle(new Event.PendingTransactions(now));
+            handle(new EngineEvent.PendingTransactions(now));
         }
         reportedWork = now;
     }
 
-    private void handle(Event event) {
+    private void handle(EngineEvent event) {
         List<Effect> effects = new ArrayList<>();
         protocol.handle(event, effects::add);
         for (Effect effect : effects) {
@@ -192,16 +192,16 @@ final class MiniNode {
             }
         } else if (effect instanceof Effect.Verify verify) {
             boolean good = verify.checks().stream().allMatch(this::isGood);
-            later(cluster.workDelay(), () -> handle(new Event.Verified(verify.request(), good)));
+            later(cluster.workDelay(), () -> handle(new EngineEvent.Verified(verify.request(), good)));
         } else if (effect instanceof Effect.Build build) {
             later(cluster.workDelay(), () -> {
                 Optional<ProposedBlock> built = ledger.build(build.parent(), build.evenIfEmpty(), cluster.now(index));
-                handle(new Event.Built(build.request(), built, built.map(block -> ledger.outlook())));
+                handle(new EngineEvent.Built(build.request(), built, built.map(block -> ledger.outlook())));
             });
         } else if (effect instanceof Effect.Check check) {
             later(
                     cluster.workDelay(),
-                    () -> handle(new Event.Checked(
+                    () -> handle(new EngineEvent.Checked(
                             check.block().hash(), ledger.check(check.block(), check.certified(), cluster.now(index)))));
         } else if (effect instanceof Effect.Finalize done) {
             later(cluster.workDelay(), () -> {
@@ -235,7 +235,7 @@ final class MiniNode {
 
     private void becameFinal() {
         cluster.becameFinal(index);
-        handle(new Event.Finalized(
+        handle(new EngineEvent.Finalized(
                 ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.outlook()));
         reportWork();
     }
@@ -255,7 +255,7 @@ final class MiniNode {
         later(timer.delayMillis() * 1_000, () -> {
             if (Long.valueOf(stamp).equals(timers.get(timer.timer()))) {
                 timers.remove(timer.timer());
-                handle(new Event.TimerFired(timer.timer()));
+                handle(new EngineEvent.TimerFired(timer.timer()));
             }
         });
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Parameters;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCrypto;
@@ -73,9 +73,9 @@ class OutageTest {
         MessageCodec codec = new MessageCodec(GenesisCodec.chainId(cluster.genesis()), 0, 7);
         cluster.setProbe(new SimProbe() {
             @Override
-            public void event(int machine, long now, Event event) {
+            public void event(int machine, long now, EngineEvent event) {
                 if (machine == 0
-                        && event instanceof Event.Finalized end
+                        && event instanceof EngineEvent.Finalized end
                         && end.certificate().size() > 0) {
                     views.add(BftFinalityVerifier.read(codec, end.certificate()).view());
                 }

@@ -21,8 +21,8 @@ import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
@@ -53,7 +53,7 @@ final class Probe {
     long now = 10_000;
     private final Parameters parameters;
     private final boolean observer;
-    private final Deque<Event> answers = new ArrayDeque<>();
+    private final Deque<EngineEvent> answers = new ArrayDeque<>();
     private ConsensusProtocol protocol;
     private boolean handling;
 
@@ -123,7 +123,7 @@ final class Probe {
         effects.clear();
         timers.clear();
         protocol = new BftEngine().create(context());
-        handle(new Event.Start(
+        handle(new EngineEvent.Start(
                 ledger.head().header(),
                 ledger.head().hash(),
                 ledger.headCertificate(),
@@ -141,7 +141,7 @@ final class Probe {
         return protocol.status();
     }
 
-    void handle(Event event) {
+    void handle(EngineEvent event) {
         answers.add(event);
         if (handling) {
             return;
@@ -163,7 +163,7 @@ final class Probe {
             answers.add(answer(verify));
         } else if (effect instanceof Effect.Check check && autoCheck) {
             CheckResult result = ledger.check(check.block(), check.certified(), now);
-            answers.add(new Event.Checked(check.block().hash(), result));
+            answers.add(new EngineEvent.Checked(check.block().hash(), result));
         } else if (effect instanceof Effect.Build build && autoBuild) {
             answers.add(answer(build));
         } else if (effect instanceof Effect.Finalize done && autoFinalize) {
@@ -175,23 +175,23 @@ final class Probe {
         }
     }
 
-    Event.Verified answer(Effect.Verify verify) {
+    EngineEvent.Verified answer(Effect.Verify verify) {
         MockVerifier verifier = new MockVerifier();
         boolean good = verify.checks().stream()
                 .allMatch(check -> verifier.verify(check.key(), check.message().toArray(), check.signature()));
-        return new Event.Verified(verify.request(), good);
+        return new EngineEvent.Verified(verify.request(), good);
     }
 
-    Event.Built answer(Effect.Build build) {
+    EngineEvent.Built answer(Effect.Build build) {
         Optional<ProposedBlock> built = ledger.build(build.parent(), build.evenIfEmpty(), now);
-        return new Event.Built(build.request(), built, built.map(block -> ledger.outlook()));
+        return new EngineEvent.Built(build.request(), built, built.map(block -> ledger.outlook()));
     }
 
     void finish(Effect.Finalize done) {
         if (ledger.finish(done.block(), done.certificate())) {
-            answers.add(new Event.Finalized(
+            answers.add(new EngineEvent.Finalized(
                     ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.outlook()));
-            answers.add(new Event.PendingTransactions(ledger.held().size()));
+            answers.add(new EngineEvent.PendingTransactions(ledger.held().size()));
         }
     }
 
@@ -199,12 +199,12 @@ final class Probe {
         if (timers.remove(timer) == null) {
             throw new AssertionError("timer " + timer + " does not run");
         }
-        handle(new Event.TimerFired(timer));
+        handle(new EngineEvent.TimerFired(timer));
     }
 
     void work(long... transactions) {
         Arrays.stream(transactions).forEach(ledger::hold);
-        handle(new Event.PendingTransactions(ledger.held().size()));
+        handle(new EngineEvent.PendingTransactions(ledger.held().size()));
     }
 
     NodeId node(int validator) {
@@ -216,12 +216,12 @@ final class Probe {
     }
 
     void receive(int from, boolean repeat, Item... items) {
-        handle(new Event.Received(node(from), codec.encode(new Envelope(repeat, List.of(items)))));
+        handle(new EngineEvent.Received(node(from), codec.encode(new Envelope(repeat, List.of(items)))));
     }
 
     /** A validator passes on what somebody else sent. */
     void relay(int by, Item... items) {
-        handle(new Event.Received(node(by), codec.encode(new Envelope(false, List.of(items))), true));
+        handle(new EngineEvent.Received(node(by), codec.encode(new Envelope(false, List.of(items))), true));
     }
 
     /** A block on another, as the leader of a view would make it. */

@@ -3,7 +3,7 @@ package org.tallystick.consensus.bft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /** Rule: When timers run. */
@@ -20,7 +20,7 @@ class TimerRulesTest {
     void aTransactionHeldStartsTheTimer() {
         probe.work(5);
         assertThat(probe.timers.get(Timers.VIEW)).isEqualTo(1_000);
-        probe.handle(new Event.PendingTransactions(0));
+        probe.handle(new EngineEvent.PendingTransactions(0));
         assertThat(probe.timers).isEmpty();
     }
 

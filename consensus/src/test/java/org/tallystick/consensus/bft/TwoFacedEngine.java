@@ -11,8 +11,8 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
@@ -52,12 +52,12 @@ public final class TwoFacedEngine implements ConsensusEngine {
             private MessageCodec codec = codecOf(committee);
 
             @Override
-            public void handle(Event event, Consumer<Effect> effects) {
-                if (event instanceof Event.Finalized finalized) {
+            public void handle(EngineEvent event, Consumer<Effect> effects) {
+                if (event instanceof EngineEvent.Finalized finalized) {
                     committee = new Committee(context.in(finalized.outlook().config()));
                     codec = codecOf(committee);
                 }
-                Event told = censor(event, codec, committee.self());
+                EngineEvent told = censor(event, codec, committee.self());
                 if (told != null) {
                     protocol.handle(told, effects);
                 }
@@ -74,15 +74,15 @@ public final class TwoFacedEngine implements ConsensusEngine {
         return new MessageCodec(committee.chainId(), committee.epoch(), committee.size());
     }
 
-    private static Event censor(Event event, MessageCodec codec, int self) {
-        if (event instanceof Event.Received received) {
+    private static EngineEvent censor(EngineEvent event, MessageCodec codec, int self) {
+        if (event instanceof EngineEvent.Received received) {
             try {
                 Envelope envelope = codec.decode(received.message());
                 List<Item> items = new ArrayList<>();
                 envelope.items().forEach(item -> censor(item, self, items));
                 return items.isEmpty()
                         ? null
-                        : new Event.Received(
+                        : new EngineEvent.Received(
                                 received.from(),
                                 codec.encode(new Envelope(envelope.repeat(), items)),
                                 received.relayed());
@@ -90,11 +90,11 @@ public final class TwoFacedEngine implements ConsensusEngine {
                 return event;
             }
         }
-        if (event instanceof Event.Finalized finalized) {
-            return new Event.Finalized(finalized.head(), finalized.hash(), Bytes.EMPTY, finalized.outlook());
+        if (event instanceof EngineEvent.Finalized finalized) {
+            return new EngineEvent.Finalized(finalized.head(), finalized.hash(), Bytes.EMPTY, finalized.outlook());
         }
-        if (event instanceof Event.Start start) {
-            return new Event.Start(
+        if (event instanceof EngineEvent.Start start) {
+            return new EngineEvent.Start(
                     start.head(),
                     start.headHash(),
                     Bytes.EMPTY,

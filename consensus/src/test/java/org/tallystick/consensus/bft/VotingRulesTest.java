@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /** Rules: Propose, Notarize, Nullify, Certificates. Four validators; view 1 is led by validator 1. */
@@ -32,9 +32,9 @@ class VotingRulesTest {
     @Test
     void proposeNothingWithoutWork() {
         Probe leader = Probe.running(4, 1);
-        leader.handle(new Event.PendingTransactions(0));
+        leader.handle(new EngineEvent.PendingTransactions(0));
         assertThat(leader.effects(Effect.Build.class)).isEmpty();
-        leader.handle(new Event.PendingTransactions(1)); // counted, but there is nothing to order after all
+        leader.handle(new EngineEvent.PendingTransactions(1)); // counted, but there is nothing to order after all
         assertThat(leader.effects(Effect.Build.class)).hasSize(1);
         assertThat(leader.items(BftProposal.class)).isEmpty();
         leader.work(5);
@@ -157,7 +157,7 @@ class VotingRulesTest {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.receive(1, probe.proposal(1, 0, block));
         assertThat(probe.votes(VoteKind.NOTARIZE)).isEmpty();
-        probe.handle(new Event.Checked(block.hash(), new CheckResult.Valid(probe.ledger.outlook())));
+        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Valid(probe.ledger.outlook())));
         assertThat(probe.votes(VoteKind.NOTARIZE)).hasSize(1);
     }
 
@@ -392,8 +392,8 @@ class VotingRulesTest {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.relay(0, probe.proposal(1, 0, spoilt(block, 1)));
         probe.receive(1, probe.proposal(1, 0, block));
-        probe.handle(new Event.Checked(block.hash(), new CheckResult.Invalid("another body")));
-        probe.handle(new Event.Checked(block.hash(), new CheckResult.Valid(probe.ledger.outlook())));
+        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Invalid("another body")));
+        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Valid(probe.ledger.outlook())));
         assertThat(probe.effects(Effect.Check.class))
                 .extracting(check -> check.block().body())
                 .containsExactly(Bytes.utf8("12345671"), block.body());

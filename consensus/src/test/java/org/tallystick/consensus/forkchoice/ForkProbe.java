@@ -26,9 +26,9 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EpochInfo;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
@@ -48,12 +48,12 @@ public final class ForkProbe {
     public Function<Effect.Check, CheckResult> checks = check -> new CheckResult.Valid(OUTLOOK);
     public boolean finalizes = true;
     public int buildsTransactions = 1;
-    public Event meanwhile; // comes once while the next block is being built; or null
+    public EngineEvent meanwhile; // comes once while the next block is being built; or null
     public long now = BEGIN;
     private final ConsensusEngine engine;
     private final int self;
     private final Parameters parameters;
-    private final Deque<Event> answers = new ArrayDeque<>();
+    private final Deque<EngineEvent> answers = new ArrayDeque<>();
     private final TreeMap<Hash, BlockHeader> headers = new TreeMap<>();
     private BlockHeader head = genesis();
     private ConsensusProtocol protocol;
@@ -116,11 +116,11 @@ public final class ForkProbe {
         effects.clear();
         Optional<Signer> signer = self < 0 ? Optional.empty() : Optional.of(signer(self));
         protocol = engine.create(new EngineContext(CHAIN, validators, parameters, node(self < 0 ? 500 : self), signer));
-        handle(new Event.Start(head, HeaderCodec.hash(head), Bytes.EMPTY, List.copyOf(journal), 0, OUTLOOK));
+        handle(new EngineEvent.Start(head, HeaderCodec.hash(head), Bytes.EMPTY, List.copyOf(journal), 0, OUTLOOK));
         return this;
     }
 
-    public void handle(Event event) {
+    public void handle(EngineEvent event) {
         answers.add(event);
         while (!answers.isEmpty()) {
             protocol.handle(answers.poll(), this::take);
@@ -134,29 +134,30 @@ public final class ForkProbe {
             boolean good = verify.checks().stream()
                     .allMatch(check ->
                             verifier.verify(check.key(), check.message().toArray(), check.signature()));
-            answers.add(new Event.Verified(verify.request(), good));
+            answers.add(new EngineEvent.Verified(verify.request(), good));
         } else if (effect instanceof Effect.Check check) {
             headers.put(check.block().hash(), check.block().header());
             CheckResult result = checks.apply(check);
             if (result != null) {
-                answers.add(new Event.Checked(check.block().hash(), result));
+                answers.add(new EngineEvent.Checked(check.block().hash(), result));
             }
         } else if (effect instanceof Effect.Persist persist) {
             journal.add(new VoteJournal.Entry(persist.position(), persist.data().toArray()));
         } else if (effect instanceof Effect.Finalize done && finalizes) {
             head = headers.get(done.block());
-            answers.add(new Event.Finalized(head, done.block(), done.certificate(), OUTLOOK));
+            answers.add(new EngineEvent.Finalized(head, done.block(), done.certificate(), OUTLOOK));
         } else if (effect instanceof Effect.SetTimer timer) {
             timers.put(timer.timer(), timer.delayMillis());
         } else if (effect instanceof Effect.CancelTimer timer) {
             timers.remove(timer.timer());
         } else if (effect instanceof Effect.Compute compute) {
-            answers.add(new Event.Computed(compute.request(), compute.work().get()));
+            answers.add(
+                    new EngineEvent.Computed(compute.request(), compute.work().get()));
         } else if (effect instanceof Effect.Build build) {
             Optional<ProposedBlock> built = build(build);
             Optional.ofNullable(meanwhile).ifPresent(answers::add);
             meanwhile = null;
-            answers.add(new Event.Built(build.request(), built, built.map(block -> OUTLOOK)));
+            answers.add(new EngineEvent.Built(build.request(), built, built.map(block -> OUTLOOK)));
         }
     }
 
@@ -180,19 +181,19 @@ public final class ForkProbe {
     }
 
     private void send(int from, ForkMessage message) {
-        handle(new Event.Received(node(from), new ForkCodec(CHAIN, 0).encode(message)));
+        handle(new EngineEvent.Received(node(from), new ForkCodec(CHAIN, 0).encode(message)));
     }
 
     /** A peer passes on what somebody else says of where it stands. */
     public void relayHead(int by, Hash hash, long height) {
         ForkMessage told = new ForkMessage.Head(ForkMessage.Head.Ask.ALL, hash, height, 0);
-        handle(new Event.Received(node(by), new ForkCodec(CHAIN, 0).encode(told), true));
+        handle(new EngineEvent.Received(node(by), new ForkCodec(CHAIN, 0).encode(told), true));
     }
 
     /** A peer passes on blocks that somebody else sent. */
     public void relay(int by, SealedBlock... blocks) {
         ForkMessage passed = new ForkMessage.Blocks(Arrays.asList(blocks));
-        handle(new Event.Received(node(by), new ForkCodec(CHAIN, 0).encode(passed), true));
+        handle(new EngineEvent.Received(node(by), new ForkCodec(CHAIN, 0).encode(passed), true));
     }
 
     /** Lets a timer run down that was set. */
@@ -200,7 +201,7 @@ public final class ForkProbe {
         if (timers.remove(timer) == null) {
             throw new AssertionError("timer " + timer + " does not run; running are " + timers);
         }
-        handle(new Event.TimerFired(timer));
+        handle(new EngineEvent.TimerFired(timer));
     }
 
     public void fireFetch() {

@@ -18,8 +18,8 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.testkit.MockVerifier;
 
@@ -154,7 +154,7 @@ class PoaProtocolTest {
         long[] delays = new long[FOUR];
         for (int self = 0; self < FOUR; self++) {
             ForkProbe probe = ready(self);
-            probe.handle(new Event.PendingTransactions(1));
+            probe.handle(new EngineEvent.PendingTransactions(1));
             delays[self] = probe.timers.get(SEAL);
         }
         assertThat(delays).containsExactly(3_010, 10, 1_010, 2_010); // height 1 is authority 1's
@@ -163,7 +163,7 @@ class PoaProtocolTest {
     @Test
     void aSealedBlockIsOnDiskBeforeItIsTold() {
         ForkProbe probe = ready(1);
-        probe.handle(new Event.PendingTransactions(1));
+        probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SEAL);
         assertThat(probe.published()).hasSize(1);
         int persisted = -1;
@@ -178,9 +178,9 @@ class PoaProtocolTest {
     @Test
     void whatCameWhileThereWasNothingToBuildIsSealed() {
         ForkProbe probe = ready(1);
-        probe.handle(new Event.PendingTransactions(1));
+        probe.handle(new EngineEvent.PendingTransactions(1));
         probe.buildsTransactions = 0;
-        probe.meanwhile = new Event.PendingTransactions(1);
+        probe.meanwhile = new EngineEvent.PendingTransactions(1);
         probe.fire(SEAL);
         assertThat(probe.published()).isEmpty();
         probe.buildsTransactions = 1;
@@ -190,7 +190,7 @@ class PoaProtocolTest {
 
     /** What the authority seals when it is given work. */
     private static SealedBlock sealed(ForkProbe probe) {
-        probe.handle(new Event.PendingTransactions(1));
+        probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SEAL);
         return probe.published().get(0);
     }
@@ -217,12 +217,12 @@ class PoaProtocolTest {
         probe.checks = check -> null; // the node is slow to find it good again
         probe.start();
         assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
-        probe.handle(new Event.PendingTransactions(1));
+        probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SETTLE);
         assertThat(probe.timers).doesNotContainKey(SEAL);
-        probe.handle(new Event.PeerConnected(ForkProbe.node(2)));
+        probe.handle(new EngineEvent.PeerConnected(ForkProbe.node(2)));
         assertThat(probe.emitted(Effect.Send.class)).hasSize(2); // where it stands, and its block
-        probe.handle(new Event.Checked(own.hash(), new CheckResult.Valid(ForkProbe.OUTLOOK)));
+        probe.handle(new EngineEvent.Checked(own.hash(), new CheckResult.Valid(ForkProbe.OUTLOOK)));
         assertThat(probe.status().view()).isEqualTo(1);
     }
 
@@ -231,7 +231,7 @@ class PoaProtocolTest {
         ForkProbe probe = probe(FOUR, 1);
         SealedBlock earlier = block(ForkProbe.genesis(), 1, 1);
         probe.deliver(2, earlier);
-        probe.handle(new Event.PendingTransactions(1));
+        probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SETTLE);
         assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING); // nobody was heard of yet
         probe.tellHead(2, earlier.hash(), 1, 0);
@@ -284,7 +284,7 @@ class PoaProtocolTest {
     @Test
     void transactionsThatOnlyAnAuthorityOutOfTurnHoldsAreHandedOut() {
         ForkProbe probe = ready(1);
-        probe.handle(new Event.PendingTransactions(1));
+        probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SEAL); // now it may not seal the next two
         assertThat(probe.timers).doesNotContainKey(SEAL);
         for (int i = 0; i < 4; i++) {

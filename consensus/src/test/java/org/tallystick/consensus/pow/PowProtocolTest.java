@@ -16,7 +16,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.testkit.MockVerifier;
 
@@ -207,8 +207,8 @@ class PowProtocolTest {
     void whatCameWhileThereWasNothingToBuildIsMined() {
         ForkProbe probe = probe(1);
         probe.buildsTransactions = 0;
-        probe.meanwhile = new Event.PendingTransactions(1);
-        probe.handle(new Event.PendingTransactions(1));
+        probe.meanwhile = new EngineEvent.PendingTransactions(1);
+        probe.handle(new EngineEvent.PendingTransactions(1));
         assertThat(probe.emitted(Effect.Build.class)).hasSize(2);
         assertThat(probe.timers).as("no third time without cause").doesNotContainKey(100);
     }
@@ -217,7 +217,7 @@ class PowProtocolTest {
     void aMinerMinesInBoundedPiecesWithPausesAndOnlyWhileThereIsWork() {
         ForkProbe probe = probe(1);
         assertThat(probe.timers).isEmpty();
-        probe.handle(new Event.PendingTransactions(1));
+        probe.handle(new EngineEvent.PendingTransactions(1));
         for (int i = 0; i < 200 && probe.published().isEmpty(); i++) {
             probe.fire(100);
         }
@@ -226,7 +226,7 @@ class PowProtocolTest {
         assertThat(rules.violation(ForkProbe.genesis(), first.header(), first.hash()))
                 .isEmpty();
         probe.buildsTransactions = 0;
-        probe.handle(new Event.PendingTransactions(0));
+        probe.handle(new EngineEvent.PendingTransactions(0));
         for (int i = 0; i < 5_000 && probe.timers.containsKey(100); i++) {
             probe.fire(100);
         }

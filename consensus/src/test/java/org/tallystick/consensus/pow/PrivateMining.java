@@ -8,8 +8,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
@@ -36,9 +36,9 @@ record PrivateMining() implements ByzantineBehaviour {
             private final List<Effect> kept = new ArrayList<>();
 
             @Override
-            public void handle(Event event, Consumer<Effect> effects) {
+            public void handle(EngineEvent event, Consumer<Effect> effects) {
                 honest.handle(event, effect -> pass(effect, effects));
-                boolean othersFound = event instanceof Event.Received received && isBlocks(received.message());
+                boolean othersFound = event instanceof EngineEvent.Received received && isBlocks(received.message());
                 if (othersFound || kept.size() >= ENOUGH) {
                     kept.forEach(effects);
                     kept.clear();

@@ -21,8 +21,8 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.VoteJournal;
@@ -129,7 +129,7 @@ public final class SequencerEngine implements ConsensusEngine {
         private boolean building;
         private boolean moreCame; // since the block being built was asked for
         private long request; // number of the newest question to the node; answers to earlier ones are stale
-        private Event.Received next; // one message that came while another was dealt with; or null
+        private EngineEvent.Received next; // one message that came while another was dealt with; or null
         private Signed candidate; // the one block that is being checked or made final; null when there is none
 
         Sequencer(EngineContext context) {
@@ -141,17 +141,17 @@ public final class SequencerEngine implements ConsensusEngine {
         }
 
         @Override
-        public void handle(Event event, Consumer<Effect> effects) {
-            if (event instanceof Event.Start start) {
+        public void handle(EngineEvent event, Consumer<Effect> effects) {
+            if (event instanceof EngineEvent.Start start) {
                 start(start, effects);
-            } else if (event instanceof Event.PendingTransactions work) {
+            } else if (event instanceof EngineEvent.PendingTransactions work) {
                 ready = work.readyTransactions();
                 moreCame = true;
-            } else if (event instanceof Event.Built built) {
+            } else if (event instanceof EngineEvent.Built built) {
                 built(built, effects);
-            } else if (event instanceof Event.Received received) {
+            } else if (event instanceof EngineEvent.Received received) {
                 next = received;
-            } else if (event instanceof Event.Verified verified) {
+            } else if (event instanceof EngineEvent.Verified verified) {
                 if (candidate != null && verified.request() == request) {
                     if (verified.allGood()) {
                         effects.accept(new Effect.Check(candidate.block(), true));
@@ -159,20 +159,20 @@ public final class SequencerEngine implements ConsensusEngine {
                         candidate = null;
                     }
                 }
-            } else if (event instanceof Event.Checked checked) {
+            } else if (event instanceof EngineEvent.Checked checked) {
                 checked(checked, effects);
-            } else if (event instanceof Event.Finalized done) {
+            } else if (event instanceof EngineEvent.Finalized done) {
                 head = done.hash();
                 height = done.head().height();
                 candidate = null;
-            } else if (event instanceof Event.TimerFired) {
+            } else if (event instanceof EngineEvent.TimerFired) {
                 reminding = false;
                 effects.accept(new Effect.RebroadcastPending());
             }
             goOn(effects);
         }
 
-        private void start(Event.Start start, Consumer<Effect> effects) {
+        private void start(EngineEvent.Start start, Consumer<Effect> effects) {
             head = start.headHash();
             height = start.head().height();
             effects.accept(new Effect.SetNextLeaders(
@@ -195,7 +195,7 @@ public final class SequencerEngine implements ConsensusEngine {
         /** The leader orders what there is, one block at a time; the others see that it gets it. */
         private void goOn(Consumer<Effect> effects) {
             if (next != null && candidate == null && head != null) {
-                Event.Received message = next;
+                EngineEvent.Received message = next;
                 next = null;
                 received(message.from(), message.message(), effects);
             }
@@ -209,7 +209,7 @@ public final class SequencerEngine implements ConsensusEngine {
             }
         }
 
-        private void built(Event.Built built, Consumer<Effect> effects) {
+        private void built(EngineEvent.Built built, Consumer<Effect> effects) {
             building = false;
             if (built.block().isEmpty()) {
                 ready = moreCame ? ready : 0; // told again when something comes
@@ -249,7 +249,7 @@ public final class SequencerEngine implements ConsensusEngine {
             }
         }
 
-        private void checked(Event.Checked checked, Consumer<Effect> effects) {
+        private void checked(EngineEvent.Checked checked, Consumer<Effect> effects) {
             if (candidate == null || !candidate.block().hash().equals(checked.block())) {
                 return;
             }

@@ -25,9 +25,10 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The built-in contract for roles, which other contracts ask with {@link CallContext#requireRole}. Every role has an admin role, whose
- * holders grant and revoke it, within their own scope, time and amount. That is {@link #ROOT} unless another is named. The governors
- * hold {@code ROOT} together, through the calls that they decide on, and cannot lose it. After OpenZeppelin's AccessControl.
+ * The built-in contract for roles, which other contracts ask with {@link CallContext#requireRole}. Every role has an admin
+ * role, whose holders grant and revoke it, within their own scope, time and amount. That is {@link #ROOT} unless another is
+ * named. The governors hold {@code ROOT} together, through the calls that they decide on, and cannot lose it. After
+ * OpenZeppelin's AccessControl.
  */
 public final class AccessContract extends RecordContract {
     /** The name under which a genesis lists it. */

@@ -29,7 +29,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 
 /** Commits final blocks to disk, then informs all listeners. On the ledger thread, but for what says otherwise. */
 public final class BlockCommitter {
@@ -47,7 +47,7 @@ public final class BlockCommitter {
     private final Mempool mempool;
     private final PendingSubmissions submissions;
     private final TransactionAdmission intake;
-    private final Consumer<Event> engine;
+    private final Consumer<EngineEvent> engine;
     private final List<Consumer<Step>> listeners = new ArrayList<>();
     private final List<Runnable> installed = new ArrayList<>();
 
@@ -57,7 +57,7 @@ public final class BlockCommitter {
             Mempool mempool,
             PendingSubmissions submissions,
             TransactionAdmission intake,
-            Consumer<Event> engine) {
+            Consumer<EngineEvent> engine) {
         this.chain = chain;
         this.tree = tree;
         this.mempool = mempool;
@@ -93,7 +93,7 @@ public final class BlockCommitter {
         mempool.dropForeign(account -> true, head).forEach(this::drop);
         tree.prune(head).forEach(given -> intake.takeBack(given.transactions()));
         intake.tellWork();
-        engine.accept(new Event.Finalized(head.header(), head.hash(), snapshot.certificate(), head.outlook()));
+        engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), snapshot.certificate(), head.outlook()));
         installed.forEach(Runnable::run);
     }
 
@@ -131,7 +131,7 @@ public final class BlockCommitter {
             mempool.dropUnfit(intake::stillFits).forEach(this::drop);
         }
         intake.tellWork(); // first, or the engine would ask for a block of what is final
-        engine.accept(new Event.Finalized(
+        engine.accept(new EngineEvent.Finalized(
                 step.last().header(),
                 step.last().hash(),
                 step.certificate(),

@@ -24,7 +24,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.HeaderRule;
 import org.tallystick.spi.consensus.ProposedBlock;
 
@@ -90,14 +90,14 @@ public final class BlockProcessor {
     }
 
     /** Makes a block; the result goes to {@code done} on the ledger thread. */
-    public void build(Effect.Build wanted, Consumer<Event.Built> done) {
+    public void build(Effect.Build wanted, Consumer<EngineEvent.Built> done) {
         onLedgerThread(() -> {
             tree.find(wanted.parent()).filter(parent -> parent.height() == 0).ifPresent(this::requireVersions);
             Optional<BlockState> built = tree.find(wanted.parent())
                     .flatMap(
                             parent -> builder.build(parent, clock.host(), wanted.engineFields(), wanted.evenIfEmpty()));
             built.ifPresent(tree::add);
-            done.accept(new Event.Built(
+            done.accept(new EngineEvent.Built(
                     wanted.request(),
                     built.map(state -> new ProposedBlock(state.header(), state.hash(), state.body())),
                     built.map(BlockState::outlook)));

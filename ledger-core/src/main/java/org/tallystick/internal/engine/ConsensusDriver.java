@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
@@ -34,7 +34,7 @@ public final class ConsensusDriver {
     private final NodeLifecycle lifeCycle;
     private final Map<Integer, NodeRuntime.Scheduled> timers = new HashMap<>(); // on the thread
     private final Map<Integer, Long> timerSerial = new HashMap<>(); // on the thread
-    private final Queue<Event> answers = new ArrayDeque<>(); // on the thread
+    private final Queue<EngineEvent> answers = new ArrayDeque<>(); // on the thread
     private int answered; // in this turn; on the thread
     private final AtomicBoolean statusDue = new AtomicBoolean();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -60,21 +60,21 @@ public final class ConsensusDriver {
     }
 
     /** Hands over an event. May be called from any thread. */
-    public void post(Event event) {
+    public void post(EngineEvent event) {
         post(() -> event);
     }
 
     /** Hands over an event that is made on the engine's thread. */
-    public void post(Supplier<Event> event) {
+    public void post(Supplier<EngineEvent> event) {
         post(event, () -> {});
     }
 
     /** Hands over an event, and does something on the engine's thread when it has been handled. */
-    public void post(Event event, Runnable handled) {
+    public void post(EngineEvent event, Runnable handled) {
         post(() -> event, handled);
     }
 
-    private void post(Supplier<Event> event, Runnable handled) {
+    private void post(Supplier<EngineEvent> event, Runnable handled) {
         waiting.incrementAndGet();
         thread.execute(() -> {
             waiting.decrementAndGet();
@@ -90,7 +90,7 @@ public final class ConsensusDriver {
      * Hands over what an effect led to at once; from the engine's thread. A few in a row are handled before anything that
      * waits, as nothing is gained by a turn of their own; then that has its turn, whatever the engine does with answers.
      */
-    void answer(Event event) {
+    void answer(EngineEvent event) {
         if (answered++ < MAX_ANSWERS) {
             answers.add(event);
         } else {
@@ -129,16 +129,16 @@ public final class ConsensusDriver {
         return status;
     }
 
-    private void handle(Event event) {
+    private void handle(EngineEvent event) {
         answered = 0;
         began = runtime.nanoTime();
-        for (Event next = event; next != null; next = answers.poll()) {
+        for (EngineEvent next = event; next != null; next = answers.poll()) {
             handleOne(next);
         }
         began = 0;
     }
 
-    private void handleOne(Event event) {
+    private void handleOne(EngineEvent event) {
         if (!lifeCycle.isAlive()) {
             return;
         }
@@ -202,7 +202,7 @@ public final class ConsensusDriver {
         if (current != null && current == expected) {
             timerSerial.remove(timer);
             timers.remove(timer);
-            handle(new Event.TimerFired(timer));
+            handle(new EngineEvent.TimerFired(timer));
         }
     }
 }

@@ -7,7 +7,7 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.NodeId;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
@@ -19,12 +19,12 @@ public record ConsensusMessageReceiver(
         CompactSender sender,
         CompactReceiver receiver,
         PeerNetwork outlet,
-        Consumer<Event.Received> engine) {
+        Consumer<EngineEvent.Received> engine) {
 
     public void received(NodeId from, byte[] payload) {
         try {
             switch (CompactSender.kindOf(payload)) {
-                case WHOLE -> engine.accept(new Event.Received(from, CompactSender.messageIn(payload)));
+                case WHOLE -> engine.accept(new EngineEvent.Received(from, CompactSender.messageIn(payload)));
                 case COMPACT -> hand(from, isValidator(from) ? receiver.received(from, payload) : Optional.empty());
                 case FILL -> hand(from, receiver.filled(from, payload));
                 case WANT -> {
@@ -43,7 +43,7 @@ public record ConsensusMessageReceiver(
     public void relayed(NodeId relay, byte[] payload) {
         try {
             if (CompactSender.kindOf(payload) == CompactSender.Kind.WHOLE) {
-                engine.accept(new Event.Received(relay, CompactSender.messageIn(payload), true));
+                engine.accept(new EngineEvent.Received(relay, CompactSender.messageIn(payload), true));
             }
         } catch (MalformedException e) {
             return; // dropped, as any other noise from afar
@@ -55,7 +55,7 @@ public record ConsensusMessageReceiver(
     }
 
     private void hand(NodeId from, Optional<Bytes> message) {
-        message.ifPresent(whole -> engine.accept(new Event.Received(from, whole)));
+        message.ifPresent(whole -> engine.accept(new EngineEvent.Received(from, whole)));
     }
 
     private boolean isValidator(NodeId node) {

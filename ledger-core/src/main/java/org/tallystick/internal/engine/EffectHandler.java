@@ -14,7 +14,7 @@ import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 
@@ -53,12 +53,12 @@ public record EffectHandler(
      */
     private void verify(Effect.Verify verify) {
         if (verify.checks().size() <= FEW && driver.isCalm()) {
-            driver.answer(new Event.Verified(verify.request(), verifier.allGood(verify.checks())));
+            driver.answer(new EngineEvent.Verified(verify.request(), verifier.allGood(verify.checks())));
         } else {
             signatures.checkAll(
                     verify.checks(),
                     verifier::allGood,
-                    good -> driver.post(new Event.Verified(verify.request(), good)));
+                    good -> driver.post(new EngineEvent.Verified(verify.request(), good)));
         }
     }
 
@@ -82,14 +82,14 @@ public record EffectHandler(
             worker.check(
                     check.block(),
                     check.certified(),
-                    result -> driver.post(new Event.Checked(check.block().hash(), result)));
+                    result -> driver.post(new EngineEvent.Checked(check.block().hash(), result)));
         } else if (effect instanceof Effect.Build build) {
             worker.build(build, driver::post);
         } else if (effect instanceof Effect.DiscardBlock given) {
             worker.abandon(given.block(), intake::takeBack);
         } else if (effect instanceof Effect.Compute compute) {
             parallel.execute(() -> driver.post(
-                    new Event.Computed(compute.request(), compute.work().get())));
+                    new EngineEvent.Computed(compute.request(), compute.work().get())));
         } else if (effect instanceof Effect.CatchUp catchUp) {
             syncer.catchUp(catchUp.from(), catchUp.height());
         } else if (effect instanceof Effect.RebroadcastPending) {

@@ -26,8 +26,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /**
- * A hash of what a contract does: its id, version, records and fields, and the {@link ClassDigest code} of its class and of every class
- * that this refers to, directly or not. The JDK and this library are left out: they promise the same behaviour in each version.
+ * A hash of what a contract does: its id, version, records and fields, and the {@link ClassDigest code} of its class and of
+ * every class that this refers to, directly or not. The JDK and this library are left out: they promise the same behaviour
+ * in each version.
  */
 public final class ContractFingerprint {
     private static final int MAX_CLASSES = 2_000;

@@ -32,7 +32,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.Topic;
 
@@ -54,7 +54,7 @@ public final class TransactionAdmission {
     private final Mempool mempool;
     private final TransactionValidator checks;
     private final PendingSubmissions submissions;
-    private final Consumer<Supplier<Event>> engine;
+    private final Consumer<Supplier<EngineEvent>> engine;
     private final PeerNetwork outlet;
     private final TransactionBroadcaster spreader;
     private final SignatureBatcher queue;
@@ -78,7 +78,7 @@ public final class TransactionAdmission {
             Mempool mempool,
             TransactionValidator checks,
             PendingSubmissions submissions,
-            Consumer<Supplier<Event>> engine,
+            Consumer<Supplier<EngineEvent>> engine,
             PeerNetwork outlet,
             TransactionBroadcaster spreader,
             LoadShedder gate) {
@@ -324,7 +324,7 @@ public final class TransactionAdmission {
         if (workTold.compareAndSet(false, true)) {
             engine.accept(() -> {
                 workTold.set(false); // before reading, so that later arrivals are reported again
-                return new Event.PendingTransactions(mempool.ready());
+                return new EngineEvent.PendingTransactions(mempool.ready());
             });
         }
     }

@@ -65,7 +65,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.EngineContext;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
@@ -379,7 +379,7 @@ public final class NodeFactory {
             changes.end(reason);
         });
         BlockState head = chain.head();
-        driver.post(new Event.Start(
+        driver.post(new EngineEvent.Start(
                 head.header(),
                 head.hash(),
                 chain.reader().certificate(head.height()),

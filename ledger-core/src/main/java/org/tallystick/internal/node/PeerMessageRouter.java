@@ -24,7 +24,7 @@ import org.tallystick.internal.sync.BlockServer;
 import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
@@ -112,7 +112,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     private void greet(NodeId peer) {
         outlet.send(peer, MessageKind.STATUS, health.status());
-        driver.post(new Event.PeerConnected(peer));
+        driver.post(new EngineEvent.PeerConnected(peer));
         evidence.greet(peer);
         if (mempool.size() > 0) {
             intake.spreadHeld(List.of(peer));
@@ -151,7 +151,7 @@ final class PeerMessageRouter implements NetworkListener {
         }
     }
 
-    private void toEngine(Event.Received message) {
+    private void toEngine(EngineEvent.Received message) {
         AtomicLong waiting = waitingBytes.get(message.from());
         long cost = message.message().size() + (long) COST_OF_A_MESSAGE;
         if (waiting == null) {

@@ -23,9 +23,9 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 
 /**
- * Decides which nodes may connect. With the contract {@code members} they are those that it lists, and otherwise
- * those that the genesis admits, those of the validators in force, and those of new
- * validators that the governors have approved, since these must catch up first. Any thread asks, the ledger thread updates.
+ * Decides which nodes may connect. With the contract {@code members} they are those that it lists, and otherwise those that
+ * the genesis admits, those of the validators in force, and those of new validators that the governors have approved, since
+ * these must catch up first. Any thread asks, the ledger thread updates.
  */
 public final class NodePermissioning {
     private final Genesis genesis;

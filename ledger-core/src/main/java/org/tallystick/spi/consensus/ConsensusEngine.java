@@ -55,6 +55,6 @@ public interface ConsensusEngine {
         return EvidenceVerifier.NONE;
     }
 
-    /** A new protocol instance for one node. It does nothing until it handles {@link Event.Start}. */
+    /** A new protocol instance for one node. It does nothing until it handles {@link EngineEvent.Start}. */
     ConsensusProtocol create(EngineContext context);
 }

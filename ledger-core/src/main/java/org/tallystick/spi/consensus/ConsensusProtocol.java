@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 public interface ConsensusProtocol {
     /** Handles one event. */
-    void handle(Event event, Consumer<Effect> effects);
+    void handle(EngineEvent event, Consumer<Effect> effects);
 
     /** The state of the protocol, for health and diagnostics. Called on the same thread. */
     EngineStatus status();

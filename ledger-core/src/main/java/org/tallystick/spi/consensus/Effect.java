@@ -46,11 +46,11 @@ public sealed interface Effect {
      */
     record BlockPlace(Hash block, int from, int length) {}
 
-    /** Check signatures; answered by {@link Event.Verified}. */
+    /** Check signatures; answered by {@link EngineEvent.Verified}. */
     record Verify(long request, List<SignatureCheck> checks) implements Effect {}
 
     /**
-     * Build a block on a parent that is final or has been checked; answered by {@link Event.Built}.
+     * Build a block on a parent that is final or has been checked; answered by {@link EngineEvent.Built}.
      *
      * @param engineFields for the header
      * @param evenIfEmpty whether to make one without transactions when there are none
@@ -58,7 +58,7 @@ public sealed interface Effect {
     record Build(long request, Hash parent, Bytes engineFields, boolean evenIfEmpty) implements Effect {}
 
     /**
-     * Check a block: form, roots, time; answered by {@link Event.Checked}. A block that was found valid is kept until
+     * Check a block: form, roots, time; answered by {@link EngineEvent.Checked}. A block that was found valid is kept until
      * it or another of its height is final. Asking again about a kept block is cheap.
      *
      * @param certified whether a quorum has voted for it: then the time is waived, and an execution that gives other
@@ -73,7 +73,7 @@ public sealed interface Effect {
     record DiscardBlock(Hash block) implements Effect {}
 
     /**
-     * Run a computation outside the engine's thread; answered by {@link Event.Computed}. One piece should take
+     * Run a computation outside the engine's thread; answered by {@link EngineEvent.Computed}. One piece should take
      * milliseconds, since it shares the processors with everything else the node does, and closing the node waits for it.
      *
      * @param work a function of what it was made of: no clock, no randomness, no shared state; must not throw
@@ -81,7 +81,7 @@ public sealed interface Effect {
     record Compute(long request, Supplier<Bytes> work) implements Effect {}
 
     /**
-     * A block that was checked, and all its ancestors, are final. Answered by {@link Event.Finalized}.
+     * A block that was checked, and all its ancestors, are final. Answered by {@link EngineEvent.Finalized}.
      *
      * @param certificate proves it, see {@link FinalityVerifier}
      */

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
@@ -31,10 +31,10 @@ class ConsensusDriverTest {
         private boolean handling;
 
         @Override
-        public void handle(Event event, Consumer<Effect> effects) {
+        public void handle(EngineEvent event, Consumer<Effect> effects) {
             assertThat(handling).as("one event at a time").isFalse();
             handling = true;
-            if (event instanceof Event.Verified verified) {
+            if (event instanceof EngineEvent.Verified verified) {
                 log.add("v");
                 effects.accept(new Effect.Verify(verified.request() + 1, List.of()));
             } else {
@@ -58,7 +58,7 @@ class ConsensusDriverTest {
             busy.set(driver.busyFor());
         };
         assertThat(driver.busyFor()).isZero();
-        driver.post(new Event.PendingTransactions(1));
+        driver.post(new EngineEvent.PendingTransactions(1));
         scheduler.run(60_000_000_000L);
         assertThat(failures).isEmpty();
         assertThat(busy.get()).isGreaterThanOrEqualTo(30_000_000_000L);
@@ -70,9 +70,9 @@ class ConsensusDriverTest {
         driver.connect(
                 new DurableEffectQueue(
                         null, Runnable::run, () -> false, effect -> {}, new NodeLifecycle("test"), () -> 0),
-                effect -> driver.answer(new Event.Verified(((Effect.Verify) effect).request(), true)));
-        driver.post(new Event.Verified(0, true));
-        driver.post(new Event.PendingTransactions(1));
+                effect -> driver.answer(new EngineEvent.Verified(((Effect.Verify) effect).request(), true)));
+        driver.post(new EngineEvent.Verified(0, true));
+        driver.post(new EngineEvent.PendingTransactions(1));
         for (int i = 0; i < 10; i++) {
             scheduler.step(1_000_000_000L);
         }

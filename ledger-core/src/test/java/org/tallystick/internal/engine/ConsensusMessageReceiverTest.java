@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.NodeId;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.MockSigner;
 
 class ConsensusMessageReceiverTest {
@@ -16,7 +16,7 @@ class ConsensusMessageReceiverTest {
 
     @Test
     void theEngineIsToldWhatWasOnlyPassedOn() {
-        List<Event.Received> received = new ArrayList<>();
+        List<EngineEvent.Received> received = new ArrayList<>();
         ConsensusMessageReceiver messages =
                 new ConsensusMessageReceiver(null, null, null, new PeerNetwork(), received::add);
         byte[] payload = CompactSender.whole(Bytes.utf8("message"));
@@ -24,7 +24,7 @@ class ConsensusMessageReceiverTest {
         messages.relayed(PEER, payload);
         assertThat(received)
                 .containsExactly(
-                        new Event.Received(PEER, Bytes.utf8("message"), false),
-                        new Event.Received(PEER, Bytes.utf8("message"), true));
+                        new EngineEvent.Received(PEER, Bytes.utf8("message"), false),
+                        new EngineEvent.Received(PEER, Bytes.utf8("message"), true));
     }
 }

@@ -12,8 +12,8 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /** One node that orders what it gets and calls it final; agrees with nobody. */
@@ -53,21 +53,21 @@ public final class SequencerEngine implements ConsensusEngine {
         private long position;
 
         @Override
-        public void handle(Event event, Consumer<Effect> effects) {
-            if (event instanceof Event.Start start) {
+        public void handle(EngineEvent event, Consumer<Effect> effects) {
+            if (event instanceof EngineEvent.Start start) {
                 head = start.headHash();
                 position = start.journal().size();
-            } else if (event instanceof Event.PendingTransactions work) {
+            } else if (event instanceof EngineEvent.PendingTransactions work) {
                 news |= work.readyTransactions() > 0; // remembered, as it may come while a block is under way
                 build(effects);
-            } else if (event instanceof Event.Built built) {
+            } else if (event instanceof EngineEvent.Built built) {
                 building = built.block().isPresent();
                 built.block().ifPresent(block -> {
                     effects.accept(new Effect.Persist(++position, block.hash().toBytes()));
                     effects.accept(new Effect.Finalize(block.hash(), CERTIFICATE));
                 });
                 build(effects);
-            } else if (event instanceof Event.Finalized done) {
+            } else if (event instanceof EngineEvent.Finalized done) {
                 building = false;
                 head = done.hash();
                 build(effects);

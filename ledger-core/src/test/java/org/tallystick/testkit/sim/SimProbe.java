@@ -3,12 +3,12 @@ package org.tallystick.testkit.sim;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 
 /** Hears what goes into and comes out of the engines of honest nodes, and what they make durable; for measuring. */
 public interface SimProbe {
     /** An engine is about to handle an event. */
-    default void event(int machine, long now, Event event) {}
+    default void event(int machine, long now, EngineEvent event) {}
 
     /** An engine wants something done. */
     default void effect(int machine, long now, Effect effect) {}

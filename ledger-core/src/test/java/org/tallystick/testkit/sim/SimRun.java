@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.tallystick.model.Hash;
-import org.tallystick.spi.consensus.Event;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
@@ -146,8 +146,8 @@ public final class SimRun {
         checks.expectForks(witness);
         cluster.setProbe(new SimProbe() {
             @Override
-            public void event(int machine, long now, Event event) {
-                if (event instanceof Event.Received received && checks.isHonest(machine)) {
+            public void event(int machine, long now, EngineEvent event) {
+                if (event instanceof EngineEvent.Received received && checks.isHonest(machine)) {
                     witness.heard(received.message());
                 }
             }

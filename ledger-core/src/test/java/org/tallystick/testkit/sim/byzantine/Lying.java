@@ -9,8 +9,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.testkit.sim.SimCrypto;
 
 /**
@@ -32,9 +32,9 @@ public record Lying() implements ByzantineBehaviour {
             private final List<Bytes> heard = new ArrayList<>();
 
             @Override
-            public void handle(Event event, Consumer<Effect> effects) {
+            public void handle(EngineEvent event, Consumer<Effect> effects) {
                 honest.handle(event, effects);
-                if (event instanceof Event.Received received) {
+                if (event instanceof EngineEvent.Received received) {
                     remember(received.message());
                     if (chance.nextInt(4) == 0) {
                         tell(heard.get(chance.nextInt(heard.size())), effects);

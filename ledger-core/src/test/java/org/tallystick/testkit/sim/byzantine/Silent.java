@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.testkit.sim.SimCrypto;
 
 /**
@@ -29,9 +29,10 @@ public record Silent() implements ByzantineBehaviour {
             private int finals;
 
             @Override
-            public void handle(Event event, Consumer<Effect> effects) {
-                if (event instanceof Event.Finalized
-                        || (event instanceof Event.Start start && start.head().height() > 0)) {
+            public void handle(EngineEvent event, Consumer<Effect> effects) {
+                if (event instanceof EngineEvent.Finalized
+                        || (event instanceof EngineEvent.Start start
+                                && start.head().height() > 0)) {
                     finals++;
                 }
                 honest.handle(event, effect -> {

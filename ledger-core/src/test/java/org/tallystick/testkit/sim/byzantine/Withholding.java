@@ -6,8 +6,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.spi.consensus.Event;
 import org.tallystick.testkit.sim.SimCrypto;
 
 /** Tells each thing to some of the others only, now to these and now to those. */
@@ -22,7 +22,7 @@ public record Withholding() implements ByzantineBehaviour {
             ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
         return new ConsensusProtocol() {
             @Override
-            public void handle(Event event, Consumer<Effect> effects) {
+            public void handle(EngineEvent event, Consumer<Effect> effects) {
                 honest.handle(event, effect -> pass(effect, effects));
             }
 

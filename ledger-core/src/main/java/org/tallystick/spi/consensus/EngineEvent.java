@@ -9,7 +9,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.VoteJournal;
 
 /** An input of a consensus protocol. */
-public sealed interface Event {
+public sealed interface EngineEvent {
     /**
      * The first event, once.
      *
@@ -27,7 +27,7 @@ public sealed interface Event {
             List<VoteJournal.Entry> journal,
             int readyTransactions,
             EpochInfo outlook)
-            implements Event {}
+            implements EngineEvent {}
 
     /**
      * A consensus message arrived. Nothing about it has been checked.
@@ -36,7 +36,7 @@ public sealed interface Event {
      * @param relayed whether that node relayed it for one that is not connected. The author is then unknown, so what
      *     depends on the author must be ignored
      */
-    record Received(NodeId from, Bytes message, boolean relayed) implements Event {
+    record Received(NodeId from, Bytes message, boolean relayed) implements EngineEvent {
         /** One that came over a connection of the deliverer's own accord. */
         public Received(NodeId from, Bytes message) {
             this(from, message, false);
@@ -49,7 +49,7 @@ public sealed interface Event {
      * @param request the effect's number
      * @param allGood whether every signature of the request is good
      */
-    record Verified(long request, boolean allGood) implements Event {}
+    record Verified(long request, boolean allGood) implements EngineEvent {}
 
     /**
      * Answers {@link Effect.Build}.
@@ -60,22 +60,22 @@ public sealed interface Event {
      *     after the effect: a {@link PendingTransactions} between the two asks for another try
      * @param outlook what follows the block; there when the block is
      */
-    record Built(long request, Optional<ProposedBlock> block, Optional<EpochInfo> outlook) implements Event {}
+    record Built(long request, Optional<ProposedBlock> block, Optional<EpochInfo> outlook) implements EngineEvent {}
 
     /** Answers {@link Effect.Check}. */
-    record Checked(Hash block, CheckResult result) implements Event {}
+    record Checked(Hash block, CheckResult result) implements EngineEvent {}
 
     /** Answers {@link Effect.Compute}. */
-    record Computed(long request, Bytes result) implements Event {}
+    record Computed(long request, Bytes result) implements EngineEvent {}
 
     /** A timer has expired that was not cancelled or replaced. */
-    record TimerFired(int timer) implements Event {}
+    record TimerFired(int timer) implements EngineEvent {}
 
     /**
      * The number of pending transactions that could be ordered now, counted against the final state. Sent when new ones
      * have come and when the count falls to zero.
      */
-    record PendingTransactions(int readyTransactions) implements Event {}
+    record PendingTransactions(int readyTransactions) implements EngineEvent {}
 
     /**
      * A block has become final here and is on disk, through {@link Effect.Finalize} or by catching up. Heights may be
@@ -84,8 +84,8 @@ public sealed interface Event {
      * @param certificate the certificate of that very block; empty when only a descendant's is known here
      * @param outlook what follows it; where its epoch is another than before, a new epoch has begun
      */
-    record Finalized(BlockHeader head, Hash hash, Bytes certificate, EpochInfo outlook) implements Event {}
+    record Finalized(BlockHeader head, Hash hash, Bytes certificate, EpochInfo outlook) implements EngineEvent {}
 
     /** A node connected; it may lack anything that was sent before. */
-    record PeerConnected(NodeId peer) implements Event {}
+    record PeerConnected(NodeId peer) implements EngineEvent {}
 }
