@@ -154,6 +154,14 @@ public sealed interface Health {
             }
         }
 
+        /** A block that is not final yet brings a version into force that this node lacks, and the others cannot do without it. */
+        record VersionNeeded(MissingVersion missing) implements StallReport {
+            @Override
+            public String suggestion() {
+                return missing.suggestion();
+            }
+        }
+
         /** This validator does not vote, since its vote journal is lost or not confirmed yet. */
         record VotingSuspended(String reason) implements StallReport {
             @Override

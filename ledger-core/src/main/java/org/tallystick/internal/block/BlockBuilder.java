@@ -58,7 +58,7 @@ public record BlockBuilder(
     public Optional<BlockState> build(BlockState parent, long now, Bytes engineFields, boolean evenIfEmpty) {
         LedgerConfig config = parent.outlook().config();
         Optional<PublicKey> proposer = proposer(config.validators());
-        if (proposer.isEmpty() || contracts.missingAfter(parent).isPresent()) {
+        if (proposer.isEmpty()) {
             return Optional.empty();
         }
         long timestamp = Math.max(now, parent.header().timestamp() + 1);

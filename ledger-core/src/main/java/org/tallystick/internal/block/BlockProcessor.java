@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.tallystick.api.Health;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.StallReport.DivergedResults;
 import org.tallystick.codec.EncodedTransaction;
@@ -52,6 +53,7 @@ public final class BlockProcessor {
     private final Function<Parameters, HeaderRule> rules;
     private final boolean judged;
     private final PreparedBlocks prepared = new PreparedBlocks(MAX_PREPARED_BYTES);
+    private volatile Optional<Health.MissingVersion> needed = Optional.empty();
     private volatile Optional<DivergedResults> diverged = Optional.empty();
 
     public BlockProcessor(
@@ -84,6 +86,19 @@ public final class BlockProcessor {
         return diverged;
     }
 
+    /** The last version for lack of which a block could not be built or checked; it need not be of the present height. */
+    public Optional<Health.MissingVersion> needed() {
+        return needed;
+    }
+
+    private boolean canFollow(BlockState parent) {
+        Optional<Health.MissingVersion> missing = checks.contracts().missingAfter(parent);
+        if (missing.isPresent()) {
+            needed = missing;
+        }
+        return missing.isEmpty();
+    }
+
     /** Runs something on the ledger thread; what it throws makes the node fail. */
     public void onLedgerThread(Runnable task) {
         ledgerThread.execute(task);
@@ -94,6 +109,7 @@ public final class BlockProcessor {
         onLedgerThread(() -> {
             tree.find(wanted.parent()).filter(parent -> parent.height() == 0).ifPresent(this::requireVersions);
             Optional<BlockState> built = tree.find(wanted.parent())
+                    .filter(this::canFollow)
                     .flatMap(
                             parent -> builder.build(parent, clock.host(), wanted.engineFields(), wanted.evenIfEmpty()));
             built.ifPresent(tree::add);
@@ -159,8 +175,7 @@ public final class BlockProcessor {
             Optional<BlockState> parent = tree.find(block.header().parent());
             // A parent that asks for a version which is missing here may yet be discarded; the node stops once it is
             // final.
-            if (parent.isEmpty()
-                    || checks.contracts().missingAfter(parent.get()).isPresent()) {
+            if (parent.isEmpty() || !canFollow(parent.get())) {
                 done.accept(new CheckResult.UnknownParent());
                 return;
             }

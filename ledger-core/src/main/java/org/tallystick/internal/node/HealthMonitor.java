@@ -152,6 +152,9 @@ record HealthMonitor(
             return new Health.Stalled(worker.diverged()
                     .filter(other -> other.height() > chain.head().height())
                     .<StallReport>map(other -> other)
+                    .or(() -> worker.needed()
+                            .filter(version -> version.height() > chain.head().height())
+                            .map(StallReport.VersionNeeded::new))
                     .orElseGet(() -> new StallReport.ConsensusDelayed(status.silent(), status.detail())));
         }
         Health.Role role = status.role() == Role.VALIDATOR ? Health.Role.VALIDATOR : Health.Role.OBSERVER;

@@ -116,6 +116,8 @@ public final class SimOperators {
         for (SimMachine machine : cluster.running()) {
             Health health = machine.isUpToDate() ? null : machine.ledger().health();
             if ((health instanceof Health.Failed failed && failed.failure() instanceof Health.Failure.VersionMissing)
+                    || (health instanceof Health.Stalled stalled
+                            && stalled.report() instanceof Health.StallReport.VersionNeeded)
                     || (health instanceof Health.Running running
                             && !running.lacks().isEmpty()
                             && chance.nextInt(20) == 0)) {

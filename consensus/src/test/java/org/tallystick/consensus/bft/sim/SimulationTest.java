@@ -46,6 +46,20 @@ class SimulationTest {
                     + ";delay=25.83@23+1224866747~2039385671:2#3411449570764844932"
                     + ";power-cut@23+47530736~13101272344:0#6174318095975888556";
 
+    private static final String VERSION_MISSING_ABOVE_A_BLOCK_THAT_IS_NOT_FINAL =
+            "seed=19542 engine=bft validators=4 observers=2 twins=1 villains= view-timeout=200 "
+                    + "max-view-timeout=400 block-transactions=2 settings= network=uniform:446342+609228 "
+                    + "accounts=3 lanes=2 pause=127475793 rogue=true heights=53 lasting=0 "
+                    + "faults=upgrade-contract@2+26633812~1000000:3#3451951607971410399"
+                    + ";clock-jumps=144.146@7+28509074~17276687:3#5879814424762153067"
+                    + ";pause@18+13490942~32823780:3#7056112011981423343"
+                    + ";power-cut@20+11472850~1208978064:1#4217497162829881330"
+                    + ";raise-protocol@28+1980550~1000000:2#7474644961468919968"
+                    + ";change-keys@29+18536201~1000000:2#9033318032796710343"
+                    + ";torn-write@31+4056681~2054293:1#896780379331491195"
+                    + ";crash-in-sync@47+13219216~14563337:2#2909645037923944707"
+                    + ";delay=1964.14@49+13574868~400747431:0#5441072268261117491";
+
     private static final String BLOCKS_HELD_THAT_NOBODY_TOOK_UP =
             "seed=13166 engine=bft validators=7 observers=0 twins=0 villains= view-timeout=200 "
                     + "max-view-timeout=600 block-transactions=2 settings= network=uniform:389729+855428 "
@@ -156,6 +170,7 @@ class SimulationTest {
                 VOTES_SAID_AGAIN_IN_A_LATER_EPOCH,
                 MANY_BLOCKS_NOTARIZED_AND_NONE_FINAL,
                 ONLY_ONE_KNOWS_WHO_GAVE_UP,
+                VERSION_MISSING_ABOVE_A_BLOCK_THAT_IS_NOT_FINAL,
                 REPAIRED_WHILE_IT_RUNS)) {
             SimRun.Result result = SimRun.play(ScenarioText.parse(past), SimCrypto.MOCK, SimRuns.nodes());
             assertThat(result.violations()).as(past).isEmpty();
