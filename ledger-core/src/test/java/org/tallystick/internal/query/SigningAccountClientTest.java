@@ -14,6 +14,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
@@ -58,6 +59,7 @@ class SigningAccountClientTest {
             getClass().getClassLoader(),
             new Class<?>[] {Ledger.class},
             (proxy, method, args) -> switch (method.getName()) {
+                case "health" -> new Health.Starting();
                 case "chainId" -> Hash.ZERO;
                 case "head" -> new BlockRef(1, Hash.ZERO, Hash.ZERO, Instant.ofEpochMilli(1));
                 case "config" -> new LedgerConfig(genesis.validators(), inForce);
