@@ -99,6 +99,8 @@ class EmbeddedClusterTest {
             node.ready().get(30, TimeUnit.SECONDS);
             AccountClient account = cluster.account(0);
             EmbeddedCluster.issue(account);
+            await().atMost(Duration.ofSeconds(20)).until(() -> told.stream().anyMatch(Health::isRunning));
+            told.clear(); // the same two may have been missing at the start
             disk.faults(new FullDisk());
             other.faults(new FullDisk());
             CompletableFuture<SubmitResult> waiting =
