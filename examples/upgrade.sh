@@ -3,5 +3,6 @@
 set -eu
 module=examples
 . "$(dirname "$0")/../benchmarks/run.sh"
-exec "$java" --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=off -cp "$classpath" \
-    org.tallystick.examples.upgrade.UpgradeUnderLoad
+# Five nodes share one JVM for less than a minute: the optimising compiler would take more processor time than it saves.
+exec "$java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \
+    -Dorg.slf4j.simpleLogger.defaultLogLevel=off -cp "$classpath" org.tallystick.examples.upgrade.UpgradeUnderLoad

@@ -57,6 +57,11 @@ public final class UpgradeUnderLoad {
 
     private boolean run() throws Exception {
         IntStream.range(0, UpgradeCluster.VALIDATORS).forEach(number -> cluster.start(number, new Visits()));
+        await(
+                "Four validators are connected.",
+                () -> IntStream.range(0, UpgradeCluster.VALIDATORS)
+                        .allMatch(number -> cluster.node(number).health() instanceof Health.Running running
+                                && running.missing().isEmpty()));
         PrivateKey payer = UpgradeCluster.newKey();
         AccountId payee = AccountCodec.idOf(UpgradeCluster.newKey().publicKey());
         Hash euro = call(new TokenContract.Issue("EUR", AccountCodec.idOf(payer.publicKey()), Amount.of(1_000_000)));
