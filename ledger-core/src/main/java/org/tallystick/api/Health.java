@@ -1,6 +1,7 @@
 package org.tallystick.api;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,14 +33,41 @@ public sealed interface Health {
      * @param damage of the store that is known and could not be repaired; the node continues
      * @param clock what is wrong with a clock, if the host's differs from the ledger's time by more than 5 s
      * @param lacks versions that the governors have released and this node does not have; it stops when one comes into force
+     * @param projection its lag, when it has failed or has been behind for 5 s
      */
     record Running(
             Role role,
             List<String> missing,
             StoreDamage damage,
             Optional<ClockDifference> clock,
-            List<MissingVersion> lacks)
+            List<MissingVersion> lacks,
+            Optional<Projection.Lag> projection)
             implements Health {
+        /** Of a node whose projection, if any, keeps up. */
+        public Running(
+                Role role,
+                List<String> missing,
+                StoreDamage damage,
+                Optional<ClockDifference> clock,
+                List<MissingVersion> lacks) {
+            this(role, missing, damage, clock, lacks, Optional.empty());
+        }
+
+        /** What needs an operator's attention although the ledger works, each with its remedy. */
+        public List<String> warnings() {
+            List<String> all = new ArrayList<>();
+            if (!missing.isEmpty()) {
+                all.add("Validators are offline. Restart or reconnect: " + String.join(", ", missing) + ".");
+            }
+            if (!damage.isNone()) {
+                all.add("The store has " + damage.count() + " damaged records. Check the disk, and repair the store.");
+            }
+            clock.ifPresent(difference -> all.add(difference.suggestion()));
+            lacks.forEach(version -> all.add(version.suggestion()));
+            projection.ifPresent(lag -> all.add(lag.suggestion()));
+            return all;
+        }
+
         /** Copies the list. */
         public Running {
             missing = List.copyOf(missing);
@@ -111,6 +139,35 @@ public sealed interface Health {
     /** Whether this is {@link Running}. */
     default boolean isRunning() {
         return this instanceof Running;
+    }
+
+    /** Whether the node runs or can resume by itself; else it needs a restart. */
+    default boolean isLive() {
+        return !(this instanceof Failed || this instanceof Closed);
+    }
+
+    /** The name of this state, or of its cause if it has one: {@code Running}, {@code NoQuorum}, {@code Diverged}. */
+    default String code() {
+        Object cause = this instanceof Stalled stalled
+                ? stalled.report()
+                : this instanceof Failed failed ? failed.failure() : this;
+        return cause.getClass().getSimpleName();
+    }
+
+    /** This state in English sentences, with what to do. */
+    default String describe() {
+        if (this instanceof Running running) {
+            return ("Calls become final. " + String.join(" ", running.warnings())).strip();
+        } else if (this instanceof Stalled stalled) {
+            return stalled.report().suggestion();
+        } else if (this instanceof Failed failed) {
+            return failed.failure().suggestion();
+        } else if (this instanceof CatchingUp behind) {
+            return "The node catches up: it has block " + behind.height() + " of " + behind.target() + ".";
+        } else if (this instanceof SnapshotSync sync) {
+            return "The node downloads the state: " + sync.percent() + " % so far.";
+        }
+        return this instanceof Closed ? "The node is closed." : "The node starts.";
     }
 
     /** Why a node makes no progress. */

@@ -1,6 +1,7 @@
 package org.tallystick.api;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,12 @@ public interface Ledger extends AutoCloseable {
 
     /** The last final block of this node. */
     BlockRef head();
+
+    /** The height of the first block that this node keeps; above 0 after pruning or a snapshot sync. */
+    long firstKept();
+
+    /** The time by which this node judges what is still valid: the host's, unless that is far from the validators'. */
+    Instant now();
 
     /** The validators and parameters in force for the block after this node's head. */
     LedgerConfig config();
@@ -127,6 +134,12 @@ public interface Ledger extends AutoCloseable {
      */
     CompletableFuture<StateResult> state(String namespace, Bytes key, long height);
 
+    /** Schemas, all entries, and the changes of each block. */
+    LedgerState state();
+
+    /** The first of this node's services that has a type. */
+    <S extends LedgerService> Optional<S> service(Class<S> type);
+
     /** Creates a proof that anyone can verify offline with a {@link org.tallystick.proof.LightClient}. */
     CompletableFuture<ProofResult> prove(ProofRequest request);
 
@@ -175,7 +188,7 @@ public interface Ledger extends AutoCloseable {
     /** Proposals, their previews, and recovery, for governors. */
     LedgerGovernance governance();
 
-    /** Backup and repair of this node's store, for operators. */
+    /** Metrics, backup and repair, for operators. */
     LedgerOperations operations();
 
     /** The health of this node, with the reason for any problem. */

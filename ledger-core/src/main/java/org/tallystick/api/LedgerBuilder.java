@@ -29,6 +29,7 @@ import org.tallystick.spi.transport.Transport;
 public final class LedgerBuilder {
     private final List<Contract<?>> contracts = new ArrayList<>();
     private final List<Signer> furtherKeys = new ArrayList<>();
+    private final List<LedgerService> services = new ArrayList<>();
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
@@ -86,6 +87,12 @@ public final class LedgerBuilder {
      * Built in are {@code access}, {@code accounts}, {@code governance}, {@code members}, {@code registry} and {@code token}. */
     public LedgerBuilder contract(Contract<?> value) {
         contracts.add(Objects.requireNonNull(value, "contract"));
+        return this;
+    }
+
+    /** Adds a gateway, a projection or another service. They start in this order after the node, and close in reverse before it. */
+    public LedgerBuilder service(LedgerService value) {
+        services.add(Objects.requireNonNull(value, "service"));
         return this;
     }
 
@@ -168,6 +175,7 @@ public final class LedgerBuilder {
                         retention,
                         onStoreDamage,
                         onHealthChange,
+                        services,
                         true)));
     }
 

@@ -18,4 +18,7 @@ public interface LedgerOperations {
      * the state is damaged, the store is quarantined and replaced from peers, except a lone validator's.
      */
     CompletableFuture<RepairReport> repair();
+
+    /** The figures of this node now. May block while the store is asked for its size. */
+    Metrics metrics();
 }

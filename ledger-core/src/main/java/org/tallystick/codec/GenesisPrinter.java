@@ -1,6 +1,7 @@
 package org.tallystick.codec;
 
-import java.util.LinkedHashMap;
+import static org.tallystick.codec.JsonText.object;
+
 import java.util.List;
 import java.util.Map;
 import org.tallystick.model.Bytes;
@@ -83,13 +84,5 @@ final class GenesisPrinter {
             all.put("engine_settings", parameters.engineSettings().toHex());
         }
         return all;
-    }
-
-    private static Map<String, Object> object(Object... namesAndValues) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            object.put((String) namesAndValues[i], namesAndValues[i + 1]);
-        }
-        return object;
     }
 }

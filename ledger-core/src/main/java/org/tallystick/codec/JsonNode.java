@@ -140,4 +140,9 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         }
         return value instanceof List<?> ? "a list" : String.valueOf(value);
     }
+
+    /** Whether this is JSON's {@code null}. */
+    public boolean isNull() {
+        return value == StrictJson.NULL;
+    }
 }

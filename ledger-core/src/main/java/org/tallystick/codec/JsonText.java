@@ -30,6 +30,41 @@ public final class JsonText {
         return StrictJson.parse(text);
     }
 
+    /** The same for bytes, which must be UTF-8. */
+    public static JsonNode parse(byte[] utf8) throws MalformedException {
+        return StrictJson.parse(utf8);
+    }
+
+    /** As {@link #print(Object)}, in one line without spaces; null is allowed. */
+    public static String compact(Object value) {
+        return compact(value, new StringBuilder(256)).toString();
+    }
+
+    private static StringBuilder compact(Object value, StringBuilder out) {
+        String comma = "";
+        if (value instanceof Map<?, ?> members) {
+            out.append('{');
+            for (Map.Entry<?, ?> member : members.entrySet()) {
+                compact(
+                        member.getValue(),
+                        out.append(comma)
+                                .append(quote(member.getKey().toString()))
+                                .append(':'));
+                comma = ",";
+            }
+            return out.append('}');
+        } else if (value instanceof List<?> items) {
+            out.append('[');
+            for (Object item : items) {
+                compact(item, out.append(comma));
+                comma = ",";
+            }
+            return out.append(']');
+        }
+        return out.append(
+                value == null || value instanceof Number || value instanceof Boolean ? value : quote(value.toString()));
+    }
+
     private static String print(Object value, String lineBreak) {
         String line = parts(value, "", " ", "");
         int width =
@@ -90,5 +125,16 @@ public final class JsonText {
             }
         }
         return out.append('"').toString();
+    }
+
+    /** An object of names and values in turns; a name whose value is null is left out. */
+    public static Map<String, Object> object(Object... namesAndValues) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            if (namesAndValues[i + 1] != null) {
+                object.put((String) namesAndValues[i], namesAndValues[i + 1]);
+            }
+        }
+        return object;
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Reads a JSON text (RFC 8259), and less than that allows: no name twice in an object, whole numbers of 64 bits only, no
@@ -23,12 +24,14 @@ final class StrictJson {
     static final int MAX_DEPTH = 16;
 
     /** Stands for JSON's null, which nothing here has a use for. */
-    private static final Object NULL = new Object() {
+    static final Object NULL = new Object() {
         @Override
         public String toString() {
             return "null";
         }
     };
+
+    private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,18}");
 
     private final String source;
     private int position;
@@ -219,7 +222,7 @@ final class StrictJson {
             position++;
         }
         String text = source.substring(start, position);
-        if (!text.matches("0|-?[1-9][0-9]{0,18}")) {
+        if (!NUMBER.matcher(text).matches()) {
             position = start;
             throw error(
                     path,

@@ -30,6 +30,13 @@ public final class TransactionCodec {
         return TransactionDecoder.id(out);
     }
 
+    /** The bytes of a body, which its signatures follow in a signed transaction. */
+    public static Bytes encodeBody(Transaction body) {
+        CanonicalWriter out = new CanonicalWriter(estimate(body));
+        writeBody(body, out);
+        return out.toBytes();
+    }
+
     /**
      * Encodes a transaction with its signatures, which are not verified here.
      *

@@ -35,4 +35,12 @@ public interface StateReader {
     default Duration stoppedFor(Instant now) {
         throw new IllegalStateException("stops cannot be read here");
     }
+
+    /**
+     * The account that asks this query over a gateway; its id is all zeros when it has not signed in. Empty in a call, and when the
+     * node's own application or another contract asks. Limits only what a gateway shows: every member can read all state.
+     */
+    default Optional<AccountId> reader() {
+        return Optional.empty();
+    }
 }

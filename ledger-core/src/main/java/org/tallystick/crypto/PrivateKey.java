@@ -1,7 +1,10 @@
 package org.tallystick.crypto;
 
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.CryptoServicesRegistrar;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.tallystick.model.Bytes;
@@ -74,6 +77,16 @@ public final class PrivateKey implements Signer {
     public byte[] seed(SecretAccess.Token token) {
         Objects.requireNonNull(token, "token");
         return seed.clone();
+    }
+
+    /** The key unprotected, in PEM (RFC 8410), as OpenSSL and the gateway's page read it. */
+    public String toPem(SecretAccess.Token token) {
+        byte[] der = Bytes.fromHex("302e020100300506032b657004220420"
+                        + Bytes.wrap(seed(token)).toHex())
+                .toArray();
+        return Stream.of("BEGIN", "END")
+                .map(mark -> "-----" + mark + " PRIVATE KEY-----\n")
+                .collect(Collectors.joining(Base64.getEncoder().encodeToString(der) + "\n"));
     }
 
     /** Names the public key only. */

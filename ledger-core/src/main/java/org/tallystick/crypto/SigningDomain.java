@@ -20,7 +20,9 @@ public enum SigningDomain {
     /** The governors' statement that recovers a ledger without a quorum. */
     RECOVERY("tallystick/recov"),
     /** A statement for a contract: followed by contract, record and account. */
-    STATEMENT("tallystick/state");
+    STATEMENT("tallystick/state"),
+    /** A reader that signs in at a gateway. */
+    READER("tallystick/read1");
 
     @SuppressWarnings("ImmutableEnumChecker") // never leaves this class
     private final byte[] tag;

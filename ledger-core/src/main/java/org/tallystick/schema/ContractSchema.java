@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
@@ -71,6 +72,25 @@ public record ContractSchema(
     /** The same without labels: what the encoding of calls, state and events follows from. */
     public ContractSchema withoutLabels() {
         return new ContractSchema(contract, version, calls, queries, events, reasons, tables, new TreeMap<>());
+    }
+
+    /** The same with the events and reasons of an earlier version as well. */
+    public ContractSchema withReceiptsOf(ContractSchema older) {
+        return new ContractSchema(
+                contract,
+                version,
+                calls,
+                queries,
+                union(older.events, events),
+                union(older.reasons, reasons),
+                tables,
+                labels);
+    }
+
+    private static List<RecordType> union(List<RecordType> older, List<RecordType> newer) {
+        SortedMap<String, RecordType> byName = new TreeMap<>();
+        Stream.concat(older.stream(), newer.stream()).forEach(type -> byName.put(type.name(), type));
+        return List.copyOf(byName.values());
     }
 
     /** The schema as JSON, always in the same way; {@code ledger-core/docs/formats.md} has the layout. */

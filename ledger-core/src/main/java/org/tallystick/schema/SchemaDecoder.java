@@ -1,7 +1,10 @@
 package org.tallystick.schema;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
@@ -11,7 +14,27 @@ import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.ContractSchema.Table;
 
 /** Reads what a contract was sent and has written, with nothing but its schema. Safe for use by several threads. */
-public record SchemaDecoder(ContractSchema schema) {
+public final class SchemaDecoder {
+    private final ContractSchema schema;
+    private final Map<String, ValueCodec<?>> codecs = new ConcurrentHashMap<>();
+
+    /** Keep the decoder: it makes each codec once, when it is first needed. */
+    public SchemaDecoder(ContractSchema schema) {
+        this.schema = schema;
+    }
+
+    /** The schema. */
+    public ContractSchema schema() {
+        return schema;
+    }
+
+    /** The bytes of a call or query of this schema; throws as {@link ValueCodec#write}. */
+    @SuppressWarnings("unchecked")
+    public Bytes encode(RecordValue request) {
+        FieldType named = new FieldType.Variant(List.of(request.type()));
+        return ((ValueCodec<Object>) codec(named, "request " + request.type().name())).encode(request);
+    }
+
     /**
      * An entry of a table.
      *
@@ -27,11 +50,12 @@ public record SchemaDecoder(ContractSchema schema) {
         return (RecordValue) decode(calls, "call", call);
     }
 
-    /** What a call answered. */
+    /** What a call or query answered. */
     public Object answer(RecordValue call, Bytes answer) throws MalformedException {
-        for (Operation operation : schema.calls()) {
+        for (Operation operation : Stream.concat(schema.calls().stream(), schema.queries().stream())
+                .toList()) {
             if (operation.type().equals(call.type())) {
-                return decode(operation.answer(), "answer", answer);
+                return decode(operation.answer(), "answer to " + call.type().name(), answer);
             }
         }
         throw new MalformedException(
@@ -71,7 +95,11 @@ public record SchemaDecoder(ContractSchema schema) {
                 .orElseThrow(() -> new MalformedException("contract " + schema.contract() + " has no record " + name));
     }
 
-    private static Object decode(FieldType type, String what, Bytes encoded) throws MalformedException {
-        return CanonicalReader.whole(encoded, what, ValueCodec.of(type, Binding.GENERIC, what)::read);
+    private Object decode(FieldType type, String what, Bytes encoded) throws MalformedException {
+        return CanonicalReader.whole(encoded, what, codec(type, what)::read);
+    }
+
+    private ValueCodec<?> codec(FieldType type, String what) {
+        return codecs.computeIfAbsent(what, unused -> ValueCodec.of(type, Binding.GENERIC, what));
     }
 }

@@ -1,5 +1,7 @@
 package org.tallystick.schema;
 
+import static org.tallystick.codec.JsonText.object;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,14 +51,6 @@ final class SchemaJson {
     private Object table(Table table) {
         return object(
                 "name", table.name(), "key", type(table.key()), "value", type(table.value()), "listed", table.listed());
-    }
-
-    private static Map<String, Object> object(Object... namesAndValues) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            object.put((String) namesAndValues[i], namesAndValues[i + 1]);
-        }
-        return object;
     }
 
     /** The name of a record, which is written under it. */

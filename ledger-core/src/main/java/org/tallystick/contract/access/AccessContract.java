@@ -244,9 +244,13 @@ public final class AccessContract extends RecordContract {
     public record LastAdmin() implements Reason {}
 
     /** An account has a role, on these terms. */
+    @Label(in = "en", value = "{holder.account} got the role {holder.role}.")
+    @Label(in = "nl", value = "{holder.account} kreeg de rol {holder.role}.")
     public record Granted(Holder holder, Terms terms) implements Event {}
 
     /** An account no longer has a role there. */
+    @Label(in = "en", value = "{holder.account} lost the role {holder.role}.")
+    @Label(in = "nl", value = "{holder.account} verloor de rol {holder.role}.")
     public record Revoked(Holder holder) implements Event {}
 
     /** Another role decides on a role. */

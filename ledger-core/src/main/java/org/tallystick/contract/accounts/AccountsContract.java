@@ -93,6 +93,8 @@ public final class AccountsContract extends RecordContract {
     public record RequestsFor(AccountId account) implements Query<List<Request>> {}
 
     /** An account has new keys. */
+    @Label(in = "en", value = "{account} has new keys.")
+    @Label(in = "nl", value = "{account} heeft nieuwe sleutels.")
     public record KeysChanged(AccountId account) implements Event {}
 
     /** A delegate wants new keys for an account, which can object until then. */

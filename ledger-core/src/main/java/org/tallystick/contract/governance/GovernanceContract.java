@@ -91,9 +91,13 @@ public final class GovernanceContract extends RecordContract {
     public record Status() implements Query<GovernanceStatus> {}
 
     /** A proposal was made. */
+    @Label(in = "en", value = "{sender} made a proposal.")
+    @Label(in = "nl", value = "{sender} deed een voorstel.")
     public record Proposed(Hash proposal) implements Event {}
 
     /** A further governor approves a proposal. */
+    @Label(in = "en", value = "{sender} approved a proposal.")
+    @Label(in = "nl", value = "{sender} keurde een voorstel goed.")
     public record Approved(Hash proposal) implements Event {}
 
     /** A new validator has caught up. */
@@ -103,9 +107,13 @@ public final class GovernanceContract extends RecordContract {
     public record Scheduled(long boundary, Hash configuration) implements Event {}
 
     /** The calls of a proposal have taken effect. */
+    @Label(in = "en", value = "The proposal was carried out.")
+    @Label(in = "nl", value = "Het voorstel is uitgevoerd.")
     public record Executed(Hash proposal) implements Event {}
 
     /** A proposal is approved, but a contract reverted one of its calls; {@link Execute} tries again. */
+    @Label(in = "en", value = "The proposal could not be carried out yet: {code}.")
+    @Label(in = "nl", value = "Het voorstel kon nog niet worden uitgevoerd: {code}.")
     public record Postponed(
             Hash proposal,
             @MaxBytes(64) String contract,

@@ -40,6 +40,8 @@ public final class TokenContract extends RecordContract {
      * @param to who receives it
      * @param amount more than zero
      */
+    @Label(in = "en", value = "Issue {amount} {symbol} to {to}.")
+    @Label(in = "nl", value = "Geef {amount} {symbol} uit aan {to}.")
     public record Issue(@MaxBytes(32) String symbol, AccountId to, Amount amount) implements Call<Hash> {
         /** Checks symbol and amount. */
         public Issue {
@@ -56,6 +58,8 @@ public final class TokenContract extends RecordContract {
      * @param amount more than zero
      * @param memo for the parties' own use; it stays on the ledger for good, so it must hold nothing personal
      */
+    @Label(in = "en", value = "Transfer {amount} {asset} to {to}.")
+    @Label(in = "nl", value = "Maak {amount} {asset} over naar {to}.")
     public record Transfer(
             Hash asset,
             AccountId to,
@@ -79,9 +83,13 @@ public final class TokenContract extends RecordContract {
     public record AssetOf(Hash asset) implements Query<Optional<Asset>> {}
 
     /** An amount was created; {@code supply} is what there is of the asset now. */
+    @Label(in = "en", value = "{sender} issued {amount} {asset} to {to}.")
+    @Label(in = "nl", value = "{sender} gaf {amount} {asset} uit aan {to}.")
     public record Issued(Hash asset, AccountId to, Amount amount, Amount supply) implements Event {}
 
     /** An amount changed hands. */
+    @Label(in = "en", value = "{from} transferred {amount} {asset} to {to}.")
+    @Label(in = "nl", value = "{from} maakte {amount} {asset} over naar {to}.")
     public record Transferred(Hash asset, AccountId from, AccountId to, Amount amount) implements Event {}
 
     /** The asset was never issued. */

@@ -19,6 +19,7 @@ import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
 import org.tallystick.internal.mempool.TransactionAdmission;
@@ -48,6 +49,7 @@ public final class BlockCommitter {
     private final PendingSubmissions submissions;
     private final TransactionAdmission intake;
     private final Consumer<EngineEvent> engine;
+    private final DurationMeter commits;
     private final List<Consumer<Step>> listeners = new ArrayList<>();
     private final List<Runnable> installed = new ArrayList<>();
 
@@ -57,7 +59,9 @@ public final class BlockCommitter {
             Mempool mempool,
             PendingSubmissions submissions,
             TransactionAdmission intake,
-            Consumer<EngineEvent> engine) {
+            Consumer<EngineEvent> engine,
+            DurationMeter commits) {
+        this.commits = commits;
         this.chain = chain;
         this.tree = tree;
         this.mempool = mempool;
@@ -113,7 +117,7 @@ public final class BlockCommitter {
 
     /** Writes a block and its ancestors, on the ledger thread or while nothing but their descendants is executed there. */
     Step write(BlockState target, Bytes certificate) {
-        return new Step(chain.extend(target, certificate), certificate);
+        return new Step(commits.time(() -> chain.extend(target, certificate)), certificate);
     }
 
     /** Informs the listeners of what has been written; on the ledger thread. */

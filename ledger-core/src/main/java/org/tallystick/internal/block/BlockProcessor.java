@@ -14,6 +14,7 @@ import org.tallystick.internal.block.BlockValidator.Form;
 import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -50,6 +51,7 @@ public final class BlockProcessor {
     private final TransactionValidator transactionChecks;
     private final ParallelSignatureVerifier signatures;
     private final BlockBuilder builder;
+    private final DurationMeter executions;
     private final Function<Parameters, HeaderRule> rules;
     private final boolean judged;
     private final PreparedBlocks prepared = new PreparedBlocks(MAX_PREPARED_BYTES);
@@ -67,7 +69,9 @@ public final class BlockProcessor {
             ParallelSignatureVerifier signatures,
             BlockBuilder builder,
             Function<Parameters, HeaderRule> rules,
-            boolean judged) {
+            boolean judged,
+            DurationMeter executions) {
+        this.executions = executions;
         this.clock = clock;
         this.ledgerThread = ledgerThread;
         this.lifeCycle = lifeCycle;
@@ -110,8 +114,8 @@ public final class BlockProcessor {
             tree.find(wanted.parent()).filter(parent -> parent.height() == 0).ifPresent(this::requireVersions);
             Optional<BlockState> built = tree.find(wanted.parent())
                     .filter(this::canFollow)
-                    .flatMap(
-                            parent -> builder.build(parent, clock.host(), wanted.engineFields(), wanted.evenIfEmpty()));
+                    .flatMap(parent -> executions.time(
+                            () -> builder.build(parent, clock.host(), wanted.engineFields(), wanted.evenIfEmpty())));
             built.ifPresent(tree::add);
             done.accept(new EngineEvent.Built(
                     wanted.request(),
@@ -261,7 +265,7 @@ public final class BlockProcessor {
             done.accept(new CheckResult.UnknownParent());
             return;
         }
-        Verdict verdict = checks.execute(block, parent.get(), transactions);
+        Verdict verdict = executions.time(() -> checks.execute(block, parent.get(), transactions));
         if (verdict instanceof Verdict.Good good) {
             tree.add(good.state());
             done.accept(timely(good.state(), certified));

@@ -20,6 +20,7 @@ import org.tallystick.crypto.MerkleProofs;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
+import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.BlockHeader;
@@ -141,7 +142,7 @@ public final class ProofMaker {
                 keys.add(key);
                 return view.state(key);
             }));
-        } catch (ContractRevert e) {
+        } catch (ContractRevert | ResourceMeter.Exhausted e) {
             LOG.debug("a proof that contract {} cannot answer", contract.id(), e);
         } catch (RuntimeException e) {
             throw e;

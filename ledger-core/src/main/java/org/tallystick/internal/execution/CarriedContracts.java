@@ -208,4 +208,17 @@ public final class CarriedContracts {
     public Optional<ContractRecords> records(ContractId contract) {
         return Optional.ofNullable(newest.get(contract)).map(RecordContract::records);
     }
+
+    /** The schemas in force after a block, each with the events and reasons of the earlier versions here. */
+    public List<ContractSchema> schemas(BlockState block) {
+        return reading(block).byId().values().stream()
+                .filter(contract -> contract.asRecords().isPresent())
+                .map(now -> versions(now.id().name())
+                        .filter(one -> one.version() <= now.version())
+                        .flatMap(one -> one.asRecords().stream())
+                        .map(one -> one.records().schema())
+                        .reduce((older, newer) -> newer.withReceiptsOf(older))
+                        .orElseThrow())
+                .toList();
+    }
 }

@@ -21,16 +21,39 @@ import org.tallystick.model.Hash;
  * What a contract reads of its own state, and asks other contracts. For one thread.
  *
  * @param depth how many contracts wait for this one's answer
+ * @param reader who asks at a gateway
  */
 public record ContractStateReader(
-        ContractSet contracts, ContractId contract, Function<HashedKey, Bytes> state, ResourceMeter meter, int depth)
+        ContractSet contracts,
+        ContractId contract,
+        Function<HashedKey, Bytes> state,
+        ResourceMeter meter,
+        int depth,
+        Optional<AccountId> reader)
         implements StateReader {
+    /** The resource units of a query: about 150,000 reads of small values. */
+    public static final long QUERY_LIMIT = 2_000_000;
+
     /** The most contracts that ask one another in a row. */
     private static final int MAX_DEPTH = 8;
 
-    /** For a query of the application, without a price. */
+    /** For a query of the application. */
     public ContractStateReader(ContractSet contracts, ContractId contract, Function<HashedKey, Bytes> state) {
-        this(contracts, contract, state, new ResourceMeter(Long.MAX_VALUE), 0);
+        this(contracts, contract, state, new ResourceMeter(QUERY_LIMIT), 0);
+    }
+
+    ContractStateReader(
+            ContractSet contracts,
+            ContractId contract,
+            Function<HashedKey, Bytes> state,
+            ResourceMeter meter,
+            int depth) {
+        this(contracts, contract, state, meter, depth, Optional.empty());
+    }
+
+    /** The same for the reader at a gateway, if any. */
+    public ContractStateReader askedBy(Optional<AccountId> account) {
+        return new ContractStateReader(contracts, contract, state, meter, depth, account);
     }
 
     @Override

@@ -7,7 +7,7 @@ package org.tallystick.internal.execution;
  */
 public final class ResourceMeter {
     /** Thrown through the contract when the limit is passed. */
-    static final class Exhausted extends RuntimeException {
+    public static final class Exhausted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         Exhausted() {

@@ -133,7 +133,7 @@ record HealthMonitor(
         if (outlet.peers().isEmpty() && !alone) {
             return new Health.Stalled(new StallReport.NoPeers(outlet.attempts()));
         }
-        BitSet present = syncer.presence().present(validators, self, votes());
+        BitSet present = present(validators);
         List<String> missing = names(validators, i -> !present.get(i));
         int needed = engine.requiredOnline(validators);
         boolean suspended = status.role() == Role.LOST_JOURNAL || status.role() == Role.CONFIRMING;
@@ -181,5 +181,9 @@ record HealthMonitor(
     private long patience(Parameters parameters) {
         long ofBlocks = (long) MAX_BLOCK_TIMES * engine.blockIntervalMillis(parameters);
         return Math.max(MIN_PATIENCE_MS, Math.max(ofBlocks, 3L * parameters.viewTimeoutMs()));
+    }
+
+    BitSet present(ValidatorSet validators) {
+        return syncer.presence().present(validators, self, votes());
     }
 }

@@ -23,7 +23,11 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.LedgerOperations;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.LedgerState;
+import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
+import org.tallystick.api.Projection;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryResult;
@@ -71,9 +75,11 @@ import org.tallystick.spi.transport.PeerInfo;
 final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     private final NodeSupervisor owner;
     private final AccountLanes lanes;
+    private final NodeState state;
 
     LedgerNode(NodeSupervisor owner) {
         this.owner = owner;
+        this.state = new NodeState(owner);
         this.lanes = new AccountLanes(this, () -> node().clock(), owner.pauses());
     }
 
@@ -131,6 +137,11 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     }
 
     @Override
+    public long firstKept() {
+        return node().chain().keptFrom();
+    }
+
+    @Override
     public LedgerConfig config() {
         return node().chain().head().outlook().config();
     }
@@ -178,7 +189,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
                         .toList());
     }
 
-    private Instant now() {
+    @Override
+    public Instant now() {
         return Instant.ofEpochMilli(node().clock().now());
     }
 
@@ -284,7 +296,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public CompletableFuture<QueryResult> query(ContractId contract, Bytes request) {
-        return read(now -> now.queries().query(contract, request));
+        return read(now -> now.queries().query(Optional.empty(), contract, request));
     }
 
     @Override
@@ -297,6 +309,21 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     public CompletableFuture<StateResult> state(String namespace, Bytes key, long height) {
         requireHeight(height);
         return read(now -> now.queries().value(new StateKey(namespace, key), height));
+    }
+
+    @Override
+    public LedgerState state() {
+        return state;
+    }
+
+    @Override
+    public <S extends LedgerService> Optional<S> service(Class<S> type) {
+        return owner.service(type);
+    }
+
+    @Override
+    public Metrics metrics() {
+        return owner.meters().read(node(), health(), service(Projection.class).map(Projection::lag));
     }
 
     private static void requireHeight(long height) {

@@ -191,7 +191,7 @@ public final class NodeFactory {
                 chainId,
                 settings,
                 () -> contracts.reading(chain.head()),
-                config.verifier(),
+                owner.meters().timed(config.verifier()),
                 runtime.random().nextInt());
         broadcaster = new TransactionBroadcaster(
                 self, runtime, chain, peers, id -> mempool.find(id).isPresent());
@@ -225,8 +225,9 @@ public final class NodeFactory {
                 new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
                 new BlockBuilder(chainId, contracts, mempool, admission::leaveOut, self, keys, runtime::nanoTime),
                 config.engine()::headerRule,
-                config.engine().headerRule(genesis.parameters()).certificatesAttestExecution());
-        committer = new BlockCommitter(chain, tree, mempool, submissions, admission, driver::post);
+                config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
+                owner.meters().execution);
+        committer = new BlockCommitter(chain, tree, mempool, submissions, admission, driver::post, owner.meters().sync);
     }
 
     private void synchronize() {
@@ -332,7 +333,9 @@ public final class NodeFactory {
     private void announceBlocks() {
         BlockAnnouncer announcer = new BlockAnnouncer(runtime, peers, broadcaster::otherValidators);
         BlockSubscriptions subscriptions = owner.subscriptions();
+        owner.recent().restartAfter(chain.head().height());
         committer.onInstalled(() -> {
+            owner.recent().restartAfter(chain.head().height());
             permissioning.refresh();
             health.progressed();
             subscriptions.wake();
@@ -340,6 +343,8 @@ public final class NodeFactory {
             processor.requireVersions(chain.head());
         });
         committer.listen(step -> {
+            step.blocks().forEach(owner.recent()::add);
+            owner.meters().count(step, config.engine());
             permissioning.update(step.blocks());
             server.finalized(step.last().header());
             health.progressed();

@@ -1,8 +1,11 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -12,6 +15,8 @@ import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.codec.GenesisCodec;
@@ -47,6 +52,10 @@ public final class NodeSupervisor {
     private final StoreDamageTracker knownDamage;
     private final HealthWatch watch;
     private final boolean revives;
+    private final NodeMeters meters;
+    private final RecentChanges recent;
+    private final Deque<LedgerService> services = new ConcurrentLinkedDeque<>();
+    private final Object closing = new Object();
     private CompletableFuture<Void> told = CompletableFuture.completedFuture(null); // guarded by the known damage
     private volatile NodeParts node;
     private volatile boolean closed; // written under this
@@ -59,7 +68,11 @@ public final class NodeSupervisor {
     private long revivedAt; // on the care thread
 
     private NodeSupervisor(
-            NodeConfig config, Retention retention, Consumer<StoreDamage> onStoreDamage, boolean revives) {
+            NodeConfig config,
+            Retention retention,
+            Consumer<StoreDamage> onStoreDamage,
+            boolean keepsChanges,
+            boolean revives) {
         this.config = config;
         this.retention = retention;
         String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-care";
@@ -68,6 +81,8 @@ public final class NodeSupervisor {
         this.care = runtime.serial("revival");
         this.revivedAt = runtime.nanoTime() - WELL_NANOS;
         this.revives = revives;
+        this.meters = new NodeMeters(runtime::nanoTime);
+        this.recent = new RecentChanges(keepsChanges);
         this.callbacks = runtime.callbacks("callbacks");
         this.pauses = new CallbackDispatcher(callbacks);
         this.subscriptions = new BlockSubscriptions(this, runtime);
@@ -98,18 +113,41 @@ public final class NodeSupervisor {
             Retention retention,
             Consumer<StoreDamage> onStoreDamage,
             Optional<Consumer<Health>> onHealthChange,
+            List<LedgerService> services,
             boolean revives) {
-        NodeSupervisor owner = new NodeSupervisor(config, retention, onStoreDamage, revives);
+        NodeSupervisor owner = new NodeSupervisor(config, retention, onStoreDamage, !services.isEmpty(), revives);
         try {
             owner.node = owner.openNode();
             owner.care.execute(owner::tryIfFailed); // it may have failed before it was here
             owner.watch.tell(onHealthChange);
-            return new LedgerNode(owner);
         } catch (RuntimeException | Error e) {
             owner.closed = true;
             owner.runtime.close();
             throw e;
         }
+        Ledger ledger = new LedgerNode(owner);
+        try {
+            for (LedgerService service : services) {
+                service.start(ledger);
+                owner.services.add(service);
+            }
+            return ledger;
+        } catch (RuntimeException | Error e) {
+            owner.close();
+            throw e;
+        }
+    }
+
+    <S> Optional<S> service(Class<S> type) {
+        return services.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    NodeMeters meters() {
+        return meters;
+    }
+
+    RecentChanges recent() {
+        return recent;
     }
 
     /** The node has stopped; on any of its threads. */
@@ -247,7 +285,17 @@ public final class NodeSupervisor {
         }
         return isWaiting()
                 ? new Health.Stalled(new StallReport.StorageUnavailable(trouble))
-                : node.health().health();
+                : withLag(node.health().health());
+    }
+
+    private Health withLag(Health health) {
+        if (services.isEmpty() || !(health instanceof Health.Running now)) {
+            return health;
+        }
+        Optional<Projection.Lag> lag = service(Projection.class)
+                .map(Projection::lag)
+                .filter(one -> one.problem().isPresent() || one.time().toSeconds() >= 5);
+        return new Health.Running(now.role(), now.missing(), now.damage(), now.clock(), now.lacks(), lag);
     }
 
     /** Whether another node is to replace the current one. */
@@ -283,9 +331,22 @@ public final class NodeSupervisor {
     /** Releases ports and files, and completes open futures. Does not wait for callbacks that block. */
     void close() {
         try {
+            closeServices();
             closeNode();
         } finally {
             runtime.close();
+        }
+    }
+
+    private void closeServices() {
+        synchronized (closing) {
+            for (LedgerService last = services.pollLast(); last != null; last = services.pollLast()) {
+                try {
+                    last.close();
+                } catch (RuntimeException | Error e) {
+                    LOG.error("a service failed to close", e);
+                }
+            }
         }
     }
 

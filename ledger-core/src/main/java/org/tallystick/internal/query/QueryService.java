@@ -32,6 +32,7 @@ import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.EpochConfigResolver;
+import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
 import org.tallystick.internal.state.HashedKey;
@@ -111,11 +112,12 @@ public final class QueryService {
         return contracts;
     }
 
-    public CompletableFuture<QueryResult> query(ContractId id, Bytes request) {
+    public CompletableFuture<QueryResult> query(Optional<AccountId> reader, ContractId id, Bytes request) {
         return read(ofContracts, () -> {
             try (ChainView view = chain.view()) {
                 return ask(
                         contracts.reading(view.head()),
+                        reader,
                         id,
                         request,
                         view::state,
@@ -130,7 +132,7 @@ public final class QueryService {
                 ofContracts,
                 () -> asOf(
                         height,
-                        (state, at) -> ask(contracts.reading(chain.head()), id, request, state, at),
+                        (state, at) -> ask(contracts.reading(chain.head()), Optional.empty(), id, request, state, at),
                         QueryResult.NotFinalYet::new,
                         QueryResult.Pruned::new));
     }
@@ -154,18 +156,23 @@ public final class QueryService {
                 StateResult.Pruned::new));
     }
 
-    private static QueryResult ask(ContractSet all, ContractId id, Bytes request, StateReads state, BlockRef at) {
+    private static QueryResult ask(
+            ContractSet all, Optional<AccountId> reader, ContractId id, Bytes request, StateReads state, BlockRef at) {
         Contract<?> contract = all.find(id).orElse(null);
         if (contract == null) {
             return new QueryResult.Reverted(
                     "unknown-contract", "the ledger lists no contract " + id + ", or this node lacks its version");
         }
-        StateReader own = new ContractStateReader(all, id, state::get);
+        StateReader own = new ContractStateReader(all, id, state::get).askedBy(reader);
         try {
             return new QueryResult.Answer(contract.query(request, own), at);
         } catch (ContractRevert e) {
             return new QueryResult.Reverted(
                     e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values())));
+        } catch (ResourceMeter.Exhausted e) {
+            return new QueryResult.Reverted(
+                    "out-of-resources",
+                    "a query may use " + ContractStateReader.QUERY_LIMIT + " resource units; ask for less at once");
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {

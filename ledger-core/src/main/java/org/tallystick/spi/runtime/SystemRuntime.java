@@ -215,7 +215,7 @@ public final class SystemRuntime implements NodeRuntime {
         return thread;
     }
 
-    static boolean joinAll(List<Thread> threads, Duration patience) {
+    public static boolean joinAll(List<Thread> threads, Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         boolean interrupted = false;
         for (Thread thread : threads) {

@@ -158,11 +158,11 @@ public final class SoloLedger {
 
     /** Opens a node for good: when its store fails, so does the ledger. */
     public static Ledger open(NodeConfig config, Retention retention) {
-        return NodeSupervisor.open(config, retention, now -> {}, Optional.empty(), false);
+        return NodeSupervisor.open(config, retention, now -> {}, Optional.empty(), List.of(), false);
     }
 
     /** Opens it as a node that goes on when its disk works again. */
     public Ledger openReviving() {
-        return NodeSupervisor.open(config(), Retention.ARCHIVE, onStoreDamage, Optional.empty(), true);
+        return NodeSupervisor.open(config(), Retention.ARCHIVE, onStoreDamage, Optional.empty(), List.of(), true);
     }
 }

@@ -1,0 +1,18 @@
+package org.tallystick.api;
+
+/**
+ * A part that runs beside a node and ends with it, such as the HTTP gateway. An instance serves one node, once.
+ *
+ * @see LedgerBuilder#service
+ */
+public interface LedgerService extends AutoCloseable {
+    /**
+     * Starts the service on the thread that opens the node, which may have no peers yet. May block briefly. An exception closes
+     * the node and the services that have started, and reaches the caller of {@link LedgerBuilder#open()}.
+     */
+    void start(Ledger ledger);
+
+    /** Stops the service while the node still answers; returns when its threads and ports are released. Idempotent. */
+    @Override
+    void close();
+}

@@ -1,0 +1,155 @@
+package org.tallystick.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * The figures of a node at one moment. Counts and durations begin when the node is opened.
+ *
+ * @param health of the node
+ * @param head the last final block
+ * @param epoch of the validators in force
+ * @param round the engine's view, round or attempt
+ * @param transactions that became final
+ * @param pending transactions in the mempool
+ * @param peers connected now
+ * @param quorum validators that must be online
+ * @param validators those in force
+ * @param verification of each batch of transaction signatures
+ * @param execution of each block, built or checked
+ * @param sync of each commit of final blocks to the disk
+ * @param storeBytes on the disk; 0 while the store is unavailable
+ * @param projection what the projection lacks, if the node has one
+ */
+public record Metrics(
+        Health health,
+        BlockRef head,
+        long epoch,
+        long round,
+        long transactions,
+        int pending,
+        int peers,
+        int quorum,
+        List<Participation> validators,
+        Durations verification,
+        Durations execution,
+        Durations sync,
+        long storeBytes,
+        Optional<Projection.Lag> projection) {
+
+    /**
+     * What a validator contributes, as this node sees it.
+     *
+     * @param name the validator's; with the beginning of its key if two have the same
+     * @param online whether it takes part now
+     * @param proposed final blocks that it made
+     * @param signed certificates with its signature; these hold the first votes that arrive, not all
+     */
+    public record Participation(String name, boolean online, long proposed, long signed) {}
+
+    /**
+     * A histogram.
+     *
+     * @param counts how many took at most each of {@link #BOUNDS}, and then the number of all
+     * @param seconds their sum
+     */
+    public record Durations(List<Long> counts, double seconds) {
+        /** The upper bounds of the buckets, in seconds. */
+        public static final List<Double> BOUNDS =
+                List.of(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0);
+    }
+
+    /** The types of Prometheus. */
+    public enum MetricType {
+        GAUGE,
+        COUNTER,
+        HISTOGRAM
+    }
+
+    /** A figure under the name that Prometheus gives it, which is {@code family + suffix}. */
+    public record Series(
+            String family, MetricType type, String help, String suffix, Map<String, String> labels, double value) {}
+
+    /** All figures by name, for monitoring systems; those of a family stand together. */
+    public List<Series> series() {
+        List<Series> all = new ArrayList<>();
+        Optional<Health.Running> running =
+                Optional.of(health).filter(Health::isRunning).map(Health.Running.class::cast);
+        all.add(one("ready", "1 when calls can become final", health.isRunning() ? 1 : 0));
+        all.add(one("health", "1 for the present state of health", Map.of("state", health.code()), 1));
+        all.add(one("block_height", "Height of the last final block", head.height()));
+        all.add(one(
+                "block_timestamp_seconds",
+                "Time of the last final block",
+                head.timestamp().getEpochSecond()));
+        all.add(one("epoch", "Epoch of the validators in force", epoch));
+        all.add(one("round", "View or round of the consensus engine", round));
+        all.add(one("transactions_total", "Transactions that became final", transactions));
+        all.add(one("mempool_transactions", "Transactions that wait for a block", pending));
+        all.add(one("peers", "Connected peers", peers));
+        all.add(one("quorum", "Validators that must be online", quorum));
+        all.add(one("store_bytes", "Size of the store", storeBytes));
+        all.add(one(
+                "store_damaged_records",
+                "Damage that could not be repaired",
+                running.map(now -> now.damage().count()).orElse(0L)));
+        all.add(one(
+                "versions_missing",
+                "Released versions that this node lacks",
+                running.map(now -> now.lacks().size()).orElse(0)));
+        all.add(one(
+                "clock_ahead_seconds",
+                "Lead of the host's clock over the ledger's time",
+                running.flatMap(Health.Running::clock)
+                        .map(clock -> clock.ahead().toSeconds())
+                        .orElse(0L)));
+        each(all, "validator_online", "1 when the validator takes part", one -> one.online() ? 1 : 0);
+        each(all, "validator_proposed_total", "Final blocks that the validator made", Participation::proposed);
+        each(all, "validator_signed_total", "Certificates that the validator signed", Participation::signed);
+        histogram(all, "verification", "Time to verify a batch of signatures", verification);
+        histogram(all, "execution", "Time to execute a block", execution);
+        histogram(all, "sync", "Time to commit final blocks to the disk", sync);
+        projection.ifPresent(lag -> {
+            all.add(one("projection_lag_blocks", "Final blocks that the database lacks", lag.blocks()));
+            all.add(one(
+                    "projection_lag_seconds",
+                    "Time for which the database has been behind",
+                    lag.time().toSeconds()));
+            all.add(one(
+                    "projection_failing",
+                    "1 when the last write to the database failed",
+                    lag.problem().isPresent() ? 1 : 0));
+            all.add(one(
+                    "projection_skipped_blocks", "Pruned blocks whose events the database lacks", lag.skippedBlocks()));
+        });
+        return all;
+    }
+
+    private void each(List<Series> all, String name, String help, ToLongFunction<Participation> figure) {
+        validators.forEach(of -> all.add(one(name, help, Map.of("validator", of.name()), figure.applyAsLong(of))));
+    }
+
+    private static Series one(String name, String help, long value) {
+        return one(name, help, Map.of(), value);
+    }
+
+    private static Series one(String name, String help, Map<String, String> labels, long value) {
+        MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
+        return new Series("tallystick_" + name, type, help, "", labels, (double) value);
+    }
+
+    private static void histogram(List<Series> all, String name, String help, Durations durations) {
+        String family = "tallystick_" + name + "_seconds";
+        double count = 0;
+        for (int i = 0; i < durations.counts().size(); i++) {
+            String bound = i < Durations.BOUNDS.size() ? Durations.BOUNDS.get(i).toString() : "+Inf";
+            count = durations.counts().get(i).doubleValue();
+            all.add(new Series(family, MetricType.HISTOGRAM, help, "_bucket", Map.of("le", bound), count));
+        }
+        all.add(new Series(family, MetricType.HISTOGRAM, help, "_sum", Map.of(), durations.seconds()));
+        all.add(new Series(family, MetricType.HISTOGRAM, help, "_count", Map.of(), count));
+    }
+}

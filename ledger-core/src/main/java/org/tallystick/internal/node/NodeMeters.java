@@ -1,0 +1,114 @@
+package org.tallystick.internal.node;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.tallystick.api.Health;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.Projection;
+import org.tallystick.crypto.SignatureCheck;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.block.BlockCommitter;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.lifecycle.DurationMeter;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StorageException;
+
+/** What a node counts for its {@link Metrics}. Outlives a reopening of the store. Safe for use by several threads. */
+final class NodeMeters {
+    final DurationMeter execution;
+    final DurationMeter sync;
+    private final DurationMeter verification;
+    private final AtomicLong transactions = new AtomicLong();
+    private final Map<PublicKey, Long> proposed = new ConcurrentHashMap<>();
+    private final Map<PublicKey, Long> signed = new ConcurrentHashMap<>();
+
+    NodeMeters(LongSupplier nanoTime) {
+        execution = new DurationMeter(nanoTime);
+        sync = new DurationMeter(nanoTime);
+        verification = new DurationMeter(nanoTime);
+    }
+
+    SignatureVerifier timed(SignatureVerifier verifier) {
+        return new SignatureVerifier() {
+            @Override
+            public boolean verify(PublicKey key, byte[] message, Bytes signature) {
+                return verifier.verify(key, message, signature);
+            }
+
+            @Override
+            public boolean[] verifyAll(List<SignatureCheck> checks) {
+                return checks.isEmpty() ? new boolean[0] : verification.time(() -> verifier.verifyAll(checks));
+            }
+        };
+    }
+
+    void count(BlockCommitter.Step step, ConsensusEngine engine) {
+        LedgerConfig config = step.last().outlook().config();
+        ValidatorSet validators = config.validators();
+        for (BlockState block : step.blocks()) {
+            transactions.addAndGet(block.header().transactionCount());
+            if (validators.indexOf(block.header().proposer()).isPresent()) { // under proof of work any key can propose
+                proposed.merge(block.header().proposer(), 1L, Long::sum);
+            }
+        }
+        engine.finalityVerifier(config.parameters())
+                .signers(step.last().header().chainId(), validators, step.certificate())
+                .forEach(index -> signed.merge(validators.get(index).key(), 1L, Long::sum));
+    }
+
+    Metrics read(NodeParts node, Health health, Optional<Projection.Lag> lag) {
+        BlockState head = node.chain().head();
+        ValidatorSet validators = head.outlook().config().validators();
+        BitSet present = health.isLive() ? node.health().present(validators) : new BitSet();
+        List<String> names =
+                validators.validators().stream().map(Validator::name).toList();
+        List<Metrics.Participation> participation = new ArrayList<>();
+        for (int i = 0; i < validators.size(); i++) {
+            PublicKey key = validators.get(i).key();
+            String suffix = Collections.frequency(names, names.get(i)) == 1
+                    ? ""
+                    : " " + key.encoded().slice(0, 4).toHex();
+            participation.add(new Metrics.Participation(
+                    names.get(i) + suffix,
+                    present.get(i),
+                    proposed.getOrDefault(key, 0L),
+                    signed.getOrDefault(key, 0L)));
+        }
+        return new Metrics(
+                health,
+                head.ref(),
+                validators.epoch(),
+                node.health().driver().status().view(),
+                transactions.get(),
+                node.mempool().size(),
+                node.outlet().peers().size(),
+                node.health().engine().requiredOnline(validators),
+                List.copyOf(participation),
+                verification.read(),
+                execution.read(),
+                sync.read(),
+                size(node.store()),
+                lag);
+    }
+
+    private static long size(LedgerStore store) {
+        try {
+            return store.sizeInBytes();
+        } catch (StorageException e) {
+            return 0; // the health has the reason
+        }
+    }
+}

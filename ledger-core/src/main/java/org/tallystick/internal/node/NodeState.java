@@ -1,0 +1,116 @@
+package org.tallystick.internal.node;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.LedgerState;
+import org.tallystick.api.QueryResult;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.chain.ChainView;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.ContractStateReader;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateRecords;
+import org.tallystick.internal.state.StateRows;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.StorageException;
+
+/** The state of the node that a supervisor has open. */
+final class NodeState implements LedgerState {
+    private final NodeSupervisor owner;
+    private Versions versions; // guarded by this, as what follows
+    private SortedMap<String, SchemaDecoder> schemas;
+
+    NodeState(NodeSupervisor owner) {
+        this.owner = owner;
+    }
+
+    @Override
+    public synchronized SortedMap<String, SchemaDecoder> schemas() {
+        NodeParts node = owner.node();
+        BlockState head = node.chain().head();
+        if (!head.versions().equals(versions)) {
+            SortedMap<String, SchemaDecoder> all = new TreeMap<>();
+            node.queries()
+                    .contracts()
+                    .schemas(head)
+                    .forEach(schema -> all.put(schema.contract().name(), new SchemaDecoder(schema)));
+            schemas = Collections.unmodifiableSortedMap(all);
+            versions = head.versions();
+        }
+        return schemas;
+    }
+
+    @Override
+    public StateScan scan() {
+        return new ViewScan(owner.node().chain().view());
+    }
+
+    @Override
+    public Optional<List<BlockChanges>> changes(long from, int max) {
+        return owner.recent().from(from, max);
+    }
+
+    @Override
+    public CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request) {
+        NodeParts node = owner.node();
+        return node.reads().ask(() -> node.queries().query(Optional.of(reader), contract, request));
+    }
+
+    @Override
+    public CompletableFuture<Optional<AccountRecord>> keys(AccountId account) {
+        NodeParts node = owner.node();
+        return node.reads()
+                .ask(() -> node.queries().read(() -> {
+                    try (ChainView view = node.chain().view()) {
+                        return new ContractStateReader(ContractSet.NONE, AccountsContract.ID, view::state)
+                                .account(account);
+                    }
+                }));
+    }
+
+    private record ViewScan(ChainView view) implements StateScan {
+        @Override
+        public BlockRef at() {
+            return view.head().ref();
+        }
+
+        @Override
+        public void forEach(Consumer<StateEntry> visitor) {
+            view.snapshot().scan(ColumnFamily.STATE, new byte[0], null, (hashed, row) -> {
+                byte[] record = Objects.requireNonNullElse(StateRows.record(view.snapshot(), hashed, row), row);
+                try {
+                    StateKey key = StateRecords.keyIn(record);
+                    if (!key.space().equals(StateKeys.LEDGER)) {
+                        visitor.accept(
+                                new StateEntry(key.space(), key.key(), Optional.of(StateRecords.valueIn(record))));
+                    }
+                    return true;
+                } catch (MalformedException e) {
+                    throw new StorageException(
+                            StorageException.Kind.CORRUPT, "an entry of the state cannot be read", e);
+                }
+            });
+        }
+
+        @Override
+        public void close() {
+            view.close();
+        }
+    }
+}

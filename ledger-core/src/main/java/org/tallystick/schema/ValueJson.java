@@ -1,0 +1,161 @@
+package org.tallystick.schema;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+
+/** The JSON form of the values of {@link Binding#GENERIC}; {@code ledger-core/docs/http.md} specifies it. */
+public final class ValueJson {
+    /** The member that names the record where several are possible. */
+    public static final String TYPE = "_type";
+
+    /** The first time that is written as a date; earlier ones are written as milliseconds. */
+    public static final Instant MIN_DATE = Instant.parse("0001-01-01T00:00:00Z");
+
+    /** The last time that is written as a date. */
+    public static final Instant MAX_DATE = Instant.parse("9999-12-31T23:59:59.999Z");
+
+    private static final DateTimeFormatter MILLIS =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
+    private ValueJson() {}
+
+    /** A value as maps, lists, texts, integers, booleans and null, for {@link JsonText#compact}. */
+    public static Object write(FieldType type, Object value) {
+        if (value instanceof RecordValue record) {
+            Map<String, Object> members = new LinkedHashMap<>();
+            if (type instanceof FieldType.Variant) {
+                members.put(TYPE, record.type().name());
+            }
+            for (int i = 0; i < record.values().size(); i++) {
+                RecordType.Field field = record.type().fields().get(i);
+                Object member = write(field.type(), record.values().get(i));
+                if (member != null) {
+                    members.put(field.name(), member);
+                }
+            }
+            return members;
+        } else if (type instanceof FieldType.Maybe maybe) {
+            return ((Optional<?>) value)
+                    .map(present -> write(maybe.of(), present))
+                    .orElse(null);
+        } else if (type instanceof FieldType.Sequence list) {
+            return ((List<?>) value)
+                    .stream().map(item -> write(list.of(), item)).toList();
+        }
+        return scalar(value);
+    }
+
+    /** The same for a value without parts. */
+    public static Object scalar(Object value) {
+        if (value instanceof Instant time) {
+            return time.isBefore(MIN_DATE) || time.isAfter(MAX_DATE)
+                    ? Long.toString(time.toEpochMilli())
+                    : MILLIS.format(time);
+        } else if (value instanceof Bytes bytes) {
+            return bytes.toHex();
+        } else if (value instanceof TransactionSignature signed) {
+            return signed.key() + ":" + signed.signature().toHex();
+        }
+        return value == null || value instanceof Integer || value instanceof Boolean ? value : value.toString();
+    }
+
+    /** Reads a value. Lengths of texts and bytes are checked when it is encoded. */
+    public static Object read(FieldType type, JsonNode json) throws MalformedException {
+        if (type instanceof RecordType record) {
+            return record(record, json);
+        } else if (type instanceof FieldType.Variant variant) {
+            JsonNode name = json.members().get(TYPE);
+            for (RecordType option : variant.options()) {
+                if (name == null ? variant.options().size() == 1 : option.name().equals(name.text())) {
+                    return record(option, json);
+                }
+            }
+            throw json.error(TYPE + " is one of "
+                    + variant.options().stream().map(RecordType::name).toList());
+        } else if (type instanceof FieldType.Maybe maybe) {
+            return json.isNull() ? Optional.empty() : Optional.of(read(maybe.of(), json));
+        } else if (type instanceof FieldType.Sequence list) {
+            List<Object> items = new ArrayList<>();
+            for (JsonNode item : json.list(list.maxItems())) {
+                items.add(read(list.of(), item));
+            }
+            return items;
+        }
+        boolean bare =
+                type instanceof FieldType.Basic && (json.value() instanceof Long || json.value() instanceof Boolean);
+        return json.make(() -> parse(type, bare ? json.value().toString() : json.text()));
+    }
+
+    private static RecordValue record(RecordType type, JsonNode json) throws MalformedException {
+        List<String> names = type.fields().stream().map(RecordType.Field::name).toList();
+        for (Map.Entry<String, JsonNode> member : json.members().entrySet()) {
+            if (!names.contains(member.getKey()) && !member.getKey().equals(TYPE)) {
+                throw member.getValue().error(type.name() + " has only the fields " + names);
+            }
+        }
+        List<Object> values = new ArrayList<>();
+        for (RecordType.Field field : type.fields()) {
+            JsonNode member = json.members().get(field.name());
+            if (member == null && !(field.type() instanceof FieldType.Maybe)) {
+                throw json.error(field.name() + " is missing; " + type.name() + " has the fields " + names);
+            }
+            values.add(member == null ? Optional.empty() : read(field.type(), member));
+        }
+        return new RecordValue(type, values);
+    }
+
+    /**
+     * Reads a value without parts from its text.
+     *
+     * @throws IllegalArgumentException when it is none of this type
+     */
+    public static Object parse(FieldType type, String text) {
+        if (!(type instanceof FieldType.Basic basic)) {
+            return type instanceof FieldType.Data ? Bytes.fromHex(text) : text;
+        }
+        try {
+            int colon = Math.max(0, text.lastIndexOf(':'));
+            return switch (basic) {
+                case LONG -> Long.valueOf(text);
+                case INT -> Integer.valueOf(text);
+                case AMOUNT -> Amount.of(Long.parseLong(text));
+                case INSTANT -> colon > 0 ? Instant.parse(text) : Instant.ofEpochMilli(Long.parseLong(text));
+                case HASH -> Hash.fromHex(text);
+                case ACCOUNT -> AccountId.fromHex(text);
+                case KEY -> PublicKey.parse(text);
+                case SIGNATURE ->
+                    new TransactionSignature(
+                            PublicKey.parse(text.substring(0, colon)),
+                            Bytes.fromHex(text.substring(colon).replace(":", "")));
+                case BOOLEAN, NOTHING -> {
+                    if (!text.equals("true") && !text.equals("false")) {
+                        throw new IllegalArgumentException("expected true or false");
+                    }
+                    yield Boolean.valueOf(text);
+                }
+            };
+        } catch (NumberFormatException | DateTimeException e) {
+            String wanted = basic == FieldType.Basic.INSTANT
+                    ? "a time such as 2026-01-31T09:00:00Z"
+                    : "a value of the type " + basic;
+            throw new IllegalArgumentException("expected " + wanted, e);
+        }
+    }
+}
