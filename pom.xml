@@ -26,6 +26,8 @@
     <module>storage</module>
     <module>p2p</module>
     <module>consensus</module>
+    <module>storage/projection</module>
+    <module>p2p/gateway</module>
     <module>benchmarks</module>
     <module>examples</module>
   </modules>
@@ -56,6 +58,8 @@
     <accp.version>2.5.0</accp.version>
     <accp.classifier>linux-x86_64</accp.classifier>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <h2.version>2.5.252</h2.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <jackson.version>3.2.4</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
@@ -134,8 +138,29 @@
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-projection</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-projection</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <!-- libraries -->
+      <dependency>
+        <groupId>com.h2database</groupId>
+        <artifactId>h2</artifactId>
+        <version>${h2.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -180,6 +205,11 @@
       </dependency>
 
       <!-- programs only: benchmarks and examples -->
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+      </dependency>
       <dependency>
         <!-- Native signatures; on a platform that the variant is not for, the library does without. -->
         <groupId>software.amazon.cryptools</groupId>
@@ -413,6 +443,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Tests with a browser and other programs; examples/browser-test.sh runs them. -->
+      <id>acceptance</id>
+      <modules>
+        <module>examples/acceptance</module>
+      </modules>
+    </profile>
     <profile>
       <id>linux-on-arm</id>
       <activation>

@@ -62,6 +62,16 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-projection</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>

@@ -1,0 +1,173 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.gateway.GatewayLimits;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.projection.Town;
+
+/** Programs that users point at a gateway: Node, Prometheus, a generator of clients, a shell. */
+class ClientsIT {
+    private final HttpGateway gateway =
+            HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(100, 10_000, Duration.ofSeconds(20)));
+
+    @TempDir
+    private Path directory;
+
+    private Ledger open() {
+        return Town.node(directory)
+                .contract(new Later())
+                .service(SqlProjection.embedded(directory))
+                .service(gateway)
+                .open();
+    }
+
+    private File fetch(String path, String name) throws IOException {
+        try (InputStream in = gateway.uri().resolve(path).toURL().openStream()) {
+            return Files.write(directory.resolve(name), in.readAllBytes()).toFile();
+        }
+    }
+
+    private String run(String... words) throws Exception {
+        ProcessBuilder command = new ProcessBuilder(words).directory(directory.toFile());
+        command.environment()
+                .putAll(Map.of(
+                        "GATEWAY",
+                        gateway.uri().toString(),
+                        "NODE_OPTIONS",
+                        "--experimental-global-webcrypto",
+                        "VECTORS",
+                        Path.of("../../ledger-core/src/test/resources")
+                                .toAbsolutePath()
+                                .toString()));
+        return Programs.run(command);
+    }
+
+    public static final class Later extends RecordContract {
+        public record Echo(int number) implements Call<Integer> {}
+
+        Later() {
+            super("later", 1);
+            call(Echo.class, (echo, context) -> echo.number());
+        }
+    }
+
+    @Test
+    void theJavaScriptClientPassesItsTestsAfterAReleaseANewEpochAndARecovery() throws Exception {
+        try (Ledger ledger = open()) {
+            Town.decide(ledger, ledger.governance().release(new Later(), 0));
+            await().until(() -> ledger.state().schemas().containsKey("later"));
+            Town.decide(
+                    ledger,
+                    new Change.SetParameters(ledger.config().parameters().toBuilder()
+                            .maxLanes(512)
+                            .build()));
+            await().until(() -> ledger.config().epoch() == 1);
+            Town.call(ledger, Town.grant(0, 1, ""));
+            LedgerConfig next = new LedgerConfig(
+                    new ValidatorSet(2, ledger.config().validators().validators()),
+                    ledger.config().parameters());
+            RecoveryStatement statement = new RecoveryStatement(
+                    ledger.head().height(),
+                    ledger.head().hash(),
+                    ledger.head().timestamp().toEpochMilli() + 1,
+                    next);
+            ledger.governance()
+                    .recover(RecoveryCertificate.of(
+                            statement,
+                            Stream.of(12, 13)
+                                    .map(seed -> RecoveryCertificate.sign(statement, ledger.chainId(), Town.key(seed)))
+                                    .toList()))
+                    .join()
+                    .resultOrThrow();
+            Town.call(ledger, Town.grant(0, 1, ""));
+            fetch("/tallystick.js", "tallystick.mjs");
+            Files.copy(Path.of("src/test/js/client.test.mjs"), directory.resolve("test.mjs"));
+            assertThat(run("node", "test.mjs")).contains("fail 0");
+        }
+    }
+
+    @Test
+    void promtoolAcceptsTheMetrics() throws Exception {
+        gateway.publicScope("metrics");
+        try (Ledger ledger = open()) {
+            Town.call(ledger, Town.grant(0, 1, ""));
+            assertThat(Programs.run(new ProcessBuilder("promtool", "check", "metrics")
+                            .redirectInput(fetch("/metrics", "metrics"))))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theOpenApiDocumentIsValidAndAClientGeneratedFromItSubmitsAndReads() throws Exception {
+        gateway.publicScope("");
+        try (Ledger ledger = open()) {
+            fetch("/v1/openapi.json", "api.json");
+            String generator = Path.of("target/dependency/openapi-generator-cli.jar")
+                    .toAbsolutePath()
+                    .toString();
+            // The generator validates the document first, and fails on an error.
+            run(
+                    "java",
+                    "-XX:TieredStopAtLevel=1",
+                    "-jar",
+                    generator,
+                    "generate",
+                    "-i",
+                    "api.json",
+                    "-g",
+                    "typescript-fetch",
+                    "-o",
+                    "api",
+                    "--global-property",
+                    "apiDocs=false,modelDocs=false");
+            Files.copy(Path.of("src/test/js/generated.ts"), directory.resolve("generated.ts"));
+            run("esbuild", "--bundle", "--platform=node", "--format=esm", "--outfile=generated.mjs", "generated.ts");
+            assertThat(run("node", "generated.mjs")).contains("SUCCEEDED 9007199254740993");
+        }
+    }
+
+    @Test
+    void theFirstExamplesOfTheGuidesRun() throws Exception {
+        gateway.publicScope("");
+        try (Ledger ledger = open()) {
+            fetch("/tallystick.js", "tallystick.mjs");
+            Files.writeString(
+                    directory.resolve("pay.mjs"), code("javascript.md", "js").get(0));
+            assertThat(run("node", "pay.mjs")).contains("Town hall", "70");
+            assertThat(run("bash", "-ec", String.join("", code("http.md", "sh"))))
+                    .contains("SUCCEEDED", "\"value\":\"100\"", "Town hall")
+                    .doesNotContain("\"reason\"");
+        }
+    }
+
+    private static List<String> code(String guide, String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(Path.of("../../ledger-core/docs", guide)))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+}

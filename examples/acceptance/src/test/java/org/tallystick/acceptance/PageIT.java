@@ -1,0 +1,359 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.projection.Town.FAMILY;
+import static org.tallystick.projection.Town.FOUNDATION;
+import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.projection.Town.NASTY;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.projection.Grants;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.projection.Town;
+
+/** The page in Chromium. Screenshots go to {@code target/screenshots}. */
+class PageIT {
+    private static Playwright playwright;
+    private static Browser browser;
+
+    private final List<String> errors = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private HttpGateway gateway;
+    private Ledger ledger;
+
+    @BeforeAll
+    static void startBrowser() {
+        playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        browser = playwright
+                .chromium()
+                .launch(new BrowserType.LaunchOptions()
+                        .setExecutablePath(Programs.find("chromium"))
+                        .setArgs(List.of("--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
+    }
+
+    @AfterAll
+    static void stopBrowser() {
+        playwright.close();
+    }
+
+    @BeforeEach
+    void open() {
+        open(0);
+    }
+
+    private void open(int port) {
+        SqlProjection lists = SqlProjection.embedded(directory);
+        gateway = HttpGateway.listen("127.0.0.1", port);
+        ledger = Town.node(directory).service(lists).service(gateway).open();
+        await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
+    }
+
+    @AfterEach
+    void close() {
+        browser.contexts().forEach(BrowserContext::close);
+        ledger.close();
+        assertThat(errors).isEmpty();
+    }
+
+    private Page visitor(String language, int width) {
+        Page page = browser.newContext(
+                        new Browser.NewContextOptions().setLocale(language).setViewportSize(width, 800))
+                .newPage();
+        page.onPageError(errors::add);
+        page.onConsoleMessage(message -> {
+            if (message.type().equals("error") && !message.text().startsWith("Failed to load resource")) {
+                errors.add(message.text());
+            }
+        });
+        page.navigate(gateway.uri().toString());
+        page.waitForSelector("h1");
+        return page;
+    }
+
+    private Page signIn(Page page, PrivateKey key) throws IOException {
+        Path file = Files.writeString(directory.resolve("key.pem"), key.toPem(SecretAccess.granted()));
+        page.setInputFiles("[type=file]", file);
+        page.click("main form button");
+        page.waitForSelector("main .note h2");
+        return page;
+    }
+
+    private Page as(PrivateKey key) throws IOException {
+        return signIn(visitor("en", 1_280), key);
+    }
+
+    private static void go(Page page, String path) {
+        page.evaluate("path => location.hash = path", "#/" + path);
+        page.waitForSelector("main[data-address='#/" + path + "']");
+    }
+
+    private static void see(Page page, String text) {
+        page.getByText(text)
+                .filter(new Locator.FilterOptions().setVisible(true))
+                .first()
+                .waitFor();
+    }
+
+    private static void press(Page page, String button) {
+        page.getByRole(
+                        AriaRole.BUTTON,
+                        new Page.GetByRoleOptions().setName(button).setExact(true))
+                .first()
+                .click();
+    }
+
+    private static void search(Page page, Object text) {
+        page.fill("[type=search]", text.toString());
+        page.press("[type=search]", "Enter");
+    }
+
+    private static Call<?> reader(AccountId account) {
+        return new AccessContract.Grant(
+                new AccessContract.Holder("reader", account, ""), AccessContract.Terms.UNLIMITED);
+    }
+
+    @Test
+    void aNewcomerMakesAKeyIsLetInAndLooksAround() {
+        Page page = visitor("en", 1_280);
+        see(page, "This ledger is not public");
+        page.waitForDownload(() -> press(page, "Make a key"));
+        see(page, "may not read here yet");
+        Town.decide(
+                ledger,
+                reader(AccountId.fromHex(page.innerText("dd a"))),
+                new TokenContract.Issue("SWIM", Town.id(FAMILY), Amount.of(1)));
+        see(page, "The governors issued 1 SWIM (The governors)");
+        see(page, "The ledger works");
+        see(page, "(you) got the role reader");
+        Hash id = Town.call(ledger, Town.grant(1, 30_000, NASTY)).transactionId();
+        Town.call(ledger, Town.grant(2, 5, "small"));
+        see(page, "Municipality granted €300.00 to");
+        for (String path : List.of(
+                "transactions/" + id, "blocks/3", "contracts/grants/Given", "overview", "contracts/grants/given")) {
+            go(page, path);
+            see(page, "<img src=x onerror=alert(1)></script>'); drop table");
+            assertThat(page.locator("main img").count()).isZero();
+        }
+        page.getByLabel("Field").selectOption("value.amount");
+        page.fill("main input", "0,05");
+        press(page, "Filter");
+        see(page, "Amount is €0.05");
+        see(page, "small");
+        assertThat(page.locator("tbody tr").count()).isEqualTo(1);
+        Map.of(
+                        id,
+                        "Signed by",
+                        ledger.head().hash(),
+                        "Block 4",
+                        2,
+                        "Block 2",
+                        "foundation",
+                        "Roles",
+                        "grants",
+                        "Make a call",
+                        "<b>",
+                        "Nothing matches “<b>”")
+                .forEach((text, found) -> {
+                    go(page, "key");
+                    search(page, text);
+                    see(page, found);
+                });
+        page.reload();
+        see(page, "Ledger id");
+    }
+
+    @Test
+    void aCallIsFilledInByKeyboardSignedAndSeenFinal() throws Exception {
+        Page page = as(MUNICIPALITY);
+        go(page, "contracts/grants");
+        page.press("summary:text-is('Give')", "Enter");
+        for (String text : List.of("7", Town.id(FOUNDATION).toString(), "12.5", "sc", "books")) {
+            page.keyboard().press("Tab");
+            page.keyboard().type(text);
+        }
+        see(page, "Grant €12.50 to Foundation for school.");
+        page.keyboard().press("Enter");
+        see(page, "Final in block 1.");
+        assertThat(ledger.query(new Grants.Find(7)).join().orElseThrow().amount())
+                .isEqualTo(Amount.of(1_250));
+        Map.of("Withdraw", "There is no grant 8.", "Find", "None").forEach((form, answer) -> {
+            page.press("summary:text-is('" + form + "')", "Enter");
+            Stream.of("Tab", "8", "Enter").forEach(page.keyboard()::press);
+            see(page, answer);
+        });
+    }
+
+    @Test
+    void twoGovernorsDecideOnAProposal() throws Exception {
+        Page second = as(FOUNDATION);
+        go(second, "governance");
+        Page first = as(MUNICIPALITY);
+        go(first, "contracts/access");
+        first.click("summary:text-is('Stop')");
+        Locator form = first.locator("details[open]");
+        form.getByLabel("Contract").fill("grants");
+        form.getByLabel("Reason").fill("audit");
+        form.getByLabel("Until").fill(LocalDate.now(ZoneOffset.UTC).plusDays(3) + "T12:00");
+        press(first, "Propose to the governors");
+        see(first, "made a proposal");
+        see(second, "Stop grants until");
+        see(second, "What it would change");
+        press(second, "Approve");
+        see(second, "The proposal was carried out.");
+        see(second, "No open proposals");
+        go(first, "contracts");
+        see(first, "Reason: audit.");
+    }
+
+    @Test
+    void aProofIsCheckedAndAForgedOneRefused() throws Exception {
+        Hash id = Town.call(ledger, Town.grant(1, 30_000, "bicycle")).transactionId();
+        Page page = as(MUNICIPALITY);
+        go(page, "contracts/grants/given");
+        press(page, "Check");
+        see(page, "After that block this row had");
+        go(page, "transactions/" + id);
+        press(page, "Check this yourself");
+        see(page, "Validators that signed for it: Town hall (1 of 1)");
+        page.route(
+                "**/v1/transactions/*",
+                route -> route.fulfill(
+                        new Route.FulfillOptions().setBody(route.fetch().text().replace("bicycle", "sailing"))));
+        page.reload();
+        press(page, "Check this yourself");
+        see(page, "the proof differs from this page");
+        page.route("**/v1/proofs/**", route -> {
+            byte[] proof = new String(route.fetch().body(), StandardCharsets.ISO_8859_1)
+                    .replace("bicycle", "sailing")
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            Sha256.hash(Arrays.copyOf(proof, proof.length - Hash.SIZE)).copyTo(proof, proof.length - Hash.SIZE);
+            route.fulfill(new Route.FulfillOptions().setBodyBytes(proof));
+        });
+        press(page, "Check this yourself");
+        see(page, "an entry is not in the block");
+    }
+
+    @Test
+    void aLostConnectionIsShownAndResumed() throws Exception {
+        Page page = as(MUNICIPALITY);
+        gateway.close();
+        see(page, "The connection is lost");
+        Town.call(ledger, Town.grant(1, 1, "meanwhile"));
+        ledger.close();
+        open(gateway.uri().getPort());
+        see(page, "meanwhile");
+        page.waitForCondition(() -> page.locator("header .note").count() == 0);
+        List<Object> millis = new ArrayList<>();
+        for (int i = 0; i < 7; i++) {
+            page.reload();
+            see(page, "meanwhile");
+            millis.add(page.evaluate("Math.round(performance.getEntriesByName('content')[0].startTime)"));
+        }
+        System.out.println("Milliseconds until the overview is filled: " + millis);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, 1280, LIGHT", "nl, 360, LIGHT", "nl, 1280, DARK", "en, 360, DARK"})
+    void everyScreenIsAccessibleAndFitsItsWidth(String language, int width, ColorScheme colours) throws Exception {
+        Town.decide(ledger, reader(Town.id(FAMILY)), new TokenContract.Issue("SWIM", Town.id(FAMILY), Amount.of(12)));
+        Town.call(ledger, Town.grant(1, 12_550, "swimming lessons"));
+        Hash id = Town.call(ledger, Town.grant(2, 30_000, "a bicycle")).transactionId();
+        ledger.account(FAMILY).call(new Grants.Withdraw(9)).join();
+        Town.call(
+                ledger,
+                new GovernanceContract.Propose(ledger.governance()
+                        .proposal(reader(Town.id(Town.key(4))))
+                        .because("The new auditor")));
+        Page page = visitor(language, width);
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(colours));
+        try (InputStream axe = getClass().getResourceAsStream("/axe.min.js")) {
+            page.evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+        }
+        String name = language + "-" + width + "-";
+        inspect(page, name + "sign-in");
+        signIn(page, FOUNDATION);
+        for (String path : List.of(
+                "overview",
+                "blocks",
+                "blocks/2",
+                "transactions/" + id,
+                "accounts/" + Town.id(FAMILY),
+                "contracts",
+                "contracts/grants",
+                "contracts/grants/given",
+                "contracts/token/Issued",
+                "governance",
+                "nodes",
+                "key",
+                "search?q=x",
+                "blocks/99")) {
+            go(page, path);
+            assertThat(page.locator(".note.bad").count())
+                    .as(page.innerText("main"))
+                    .isEqualTo(path.equals("blocks/99") ? 1 : 0);
+            if (path.startsWith("transactions")) {
+                page.click("button.primary");
+                page.waitForSelector(".note.good");
+            }
+            page.evaluate("document.querySelectorAll('details')[1]?.setAttribute('open', '')");
+            inspect(page, name + path.replaceAll("/[0-9a-f]{64}|\\?.*", "").replace('/', '-'));
+        }
+    }
+
+    private void inspect(Page page, String name) {
+        page.screenshot(new Page.ScreenshotOptions()
+                .setFullPage(true)
+                .setPath(Path.of("target", "screenshots", name + ".png")));
+        Object found = page.evaluate("""
+            async () => (await axe.run({resultTypes: ['violations']})).violations.map(one => `${one.id} ${one.nodes[0].html}`)
+              .concat(document.documentElement.scrollWidth > innerWidth ? 'too wide' : [])
+              .concat(document.body.innerText.match(/undefined|\\[object|NaN|\\bnull\\b/) ?? [])""");
+        ((List<?>) found).forEach(violation -> errors.add(name + ": " + violation));
+    }
+}

@@ -1,0 +1,39 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Runs other programs. */
+final class Programs {
+    private Programs() {}
+
+    /** The output of a command, which must succeed within five minutes. */
+    static String run(ProcessBuilder command) throws Exception {
+        Path log = Files.createTempFile(Path.of("target"), "program", ".log");
+        Process process =
+                command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            boolean ended = process.waitFor(5, TimeUnit.MINUTES);
+            assertThat(ended ? process.exitValue() : -1)
+                    .as("%s%n%s", command.command(), Files.readString(log))
+                    .isZero();
+            return Files.readString(log);
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    static Path find(String name) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .map(place -> Path.of(place, name))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(name + " is not on the path"));
+    }
+}

@@ -1,0 +1,24 @@
+package org.tallystick.gateway;
+
+import java.time.Duration;
+
+/**
+ * What clients may take from a gateway. {@code ledger-core/docs/http.md} also lists the limits that are fixed.
+ *
+ * @param connections open at once; a further one replaces one that is idle. Half of them may be streams
+ * @param workMillis of reading a second for each reader, who can save up for 50 seconds; a request counts at least 1
+ * @param timeout for a request to arrive, and for its answer; three times as long for a transaction to become final, an idle
+ *     connection, and a client that does not read. At least 100 ms
+ */
+public record GatewayLimits(int connections, int workMillis, Duration timeout) {
+    /** 1,000 connections, 100 ms of work a second, 10 s. */
+    public static final GatewayLimits DEFAULT = new GatewayLimits(1_000, 100, Duration.ofSeconds(10));
+
+    /** Checks the bounds. */
+    public GatewayLimits {
+        if (connections < 2 || workMillis < 1 || timeout.toMillis() < 100) {
+            throw new IllegalArgumentException(
+                    "a gateway needs at least 2 connections, 1 ms of work a second, and a timeout of 100 ms");
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package org.tallystick.gateway;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.net.Inet6Address;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLEngine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.runtime.SystemRuntime;
+import org.tallystick.spi.transport.TransportException;
+
+/** The socket and the threads of a gateway. One thread owns all connections; it never waits for the node. */
+final class GatewayServer {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
+    private static final long MAX_BUFFERED = 32 << 20;
+    private static final int ALWAYS_BUFFERED = 16 << 10;
+
+    final HttpGateway.GatewaySettings settings;
+    final Ledger ledger;
+    final NodeRuntime runtime;
+    final WorkBudgets budgets;
+    final Dispatcher dispatcher;
+    final EventFeed feed;
+    private final Set<HttpConnection> connections = new LinkedHashSet<>();
+    private final List<URI> addresses;
+    private final EventLoop loop;
+    private volatile Thread thread;
+
+    private Channel listener;
+
+    GatewayServer(Ledger ledger, HttpGateway.GatewaySettings settings) {
+        String name = "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
+        this.ledger = ledger;
+        this.settings = settings;
+        this.addresses = new CopyOnWriteArrayList<>(settings.addresses());
+        this.runtime = new SystemRuntime(name, (failed, thrown) -> {}, SystemRuntime.CLOCK, Duration.ofSeconds(1));
+        this.budgets = new WorkBudgets(settings.limits().workMillis(), runtime::nanoTime);
+        this.feed = new EventFeed(ledger, runtime, budgets, settings.limits().connections() / 2);
+        this.dispatcher = new Dispatcher(ledger, settings, runtime, budgets);
+        this.loop = newLoop(body -> {
+            thread = new FastThreadLocalThread(body, name + "/io");
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    @SuppressWarnings("deprecation") // Netty 4.1 has nothing else
+    private static EventLoop newLoop(ThreadFactory threads) {
+        try {
+            return new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
+        } catch (NoClassDefFoundError e) {
+            EventLoopGroup group = new NioEventLoopGroup(1, threads);
+            return group.next();
+        }
+    }
+
+    GatewayServer start() {
+        ChannelFuture bound = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.SO_SNDBUF, 256 << 10)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        accept(channel);
+                    }
+                })
+                .bind(settings.local())
+                .awaitUninterruptibly();
+        listener = bound.channel();
+        if (!bound.isSuccess()) {
+            close();
+            throw new TransportException(
+                    "the gateway cannot listen on " + settings.local().getHostString() + ":"
+                            + settings.local().getPort() + ": " + bound.cause().getMessage(),
+                    bound.cause());
+        }
+        InetSocketAddress local = (InetSocketAddress) bound.channel().localAddress();
+        if (local.getAddress().isLoopbackAddress()) {
+            String ip = local.getAddress() instanceof Inet6Address
+                    ? "[::1]"
+                    : local.getAddress().getHostAddress();
+            for (String host : List.of(ip, "localhost")) {
+                addresses.add(HttpGateway.origin(URI.create(
+                        (settings.tls().isPresent() ? "https://" : "http://") + host + ":" + local.getPort())));
+            }
+        }
+        loop.scheduleWithFixedDelay(
+                () -> List.copyOf(connections).forEach(HttpConnection::tick), 100, 100, TimeUnit.MILLISECONDS);
+        LOG.info("the gateway is at {}", addresses.get(0));
+        return this;
+    }
+
+    List<URI> addresses() {
+        return addresses;
+    }
+
+    private void accept(Channel channel) {
+        HttpConnection connection = new HttpConnection(this, channel);
+        if (settings.tls().isPresent() && !budgets.allows(connection.address)) {
+            channel.close();
+            return;
+        }
+        if (connections.size() >= settings.limits().connections() && !makeRoom(connection.address)) {
+            channel.close();
+            return;
+        }
+        connections.add(connection);
+        channel.closeFuture().addListener(closed -> connections.remove(connection));
+        channel.pipeline().addLast(connection.pace());
+        settings.tls().ifPresent(context -> {
+            budgets.charge(connection.address, 2);
+            SSLEngine engine = context.createSSLEngine();
+            engine.setUseClientMode(false);
+            engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+            channel.pipeline().addLast(new SslHandler(engine));
+        });
+        channel.pipeline()
+                .addLast(new HttpServerCodec(HttpConnection.MAX_HEAD, HttpConnection.MAX_HEAD, 64 << 10), connection);
+    }
+
+    /** Closes a connection of the address that has most: the longest idle one, or for another address any. */
+    private boolean makeRoom(Object newcomer) {
+        List<HttpConnection> most = Collections.max(
+                connections.stream()
+                        .collect(Collectors.groupingBy(one -> one.address))
+                        .values(),
+                Comparator.comparingInt(List::size));
+        Optional<HttpConnection> victim = most.stream()
+                .filter(HttpConnection::isIdle)
+                .min(Comparator.comparingLong(one -> one.since))
+                .or(() -> most.stream()
+                        .skip(1)
+                        .filter(one -> !one.address.equals(newcomer))
+                        .findFirst());
+        victim.ifPresent(HttpConnection::close);
+        return victim.isPresent();
+    }
+
+    /** Whether a connection may hold a request or answer of a size in memory, beside what the others hold. */
+    boolean hasRoom(HttpConnection asking, int size) {
+        if (size <= ALWAYS_BUFFERED) {
+            return true;
+        }
+        Map<Boolean, Long> own = connections.stream()
+                .filter(one -> one != asking)
+                .collect(Collectors.partitioningBy(
+                        one -> one.address.equals(asking.address), Collectors.summingLong(one -> one.held)));
+        return own.get(true) <= MAX_BUFFERED / 8 && own.get(true) + own.get(false) + size <= MAX_BUFFERED;
+    }
+
+    void close() {
+        if (!loop.isShuttingDown()) { // Netty 4.2 can end a loop without closing its channels
+            loop.submit(() -> {
+                        listener.close();
+                        List.copyOf(connections).forEach(HttpConnection::close);
+                    })
+                    .awaitUninterruptibly(5, TimeUnit.SECONDS);
+        }
+        loop.shutdownGracefully(0, 5, TimeUnit.SECONDS);
+        runtime.close();
+        SystemRuntime.joinAll(List.of(thread), SystemRuntime.DRAIN);
+    }
+}

@@ -1,0 +1,175 @@
+package org.tallystick.gateway;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.Projection;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.LedgerException;
+
+/**
+ * HTTP, JSON, event streams and a web page for a node. Configure it on one thread, then pass it to {@link LedgerBuilder#service}.
+ *
+ * <p>Only health and the files of the page are public. All else is for governors, for the accounts named with {@link #reader},
+ * and for those with the role {@link #ROLE}. Lists come from the node's {@link Projection}.
+ */
+public final class HttpGateway implements LedgerService {
+    /** The role of readers in the contract {@code access}. Its scope is as in {@link #publicScope}. */
+    public static final String ROLE = "reader";
+
+    private final String host;
+    private final int port;
+    private final Set<AccountId> readers = new HashSet<>();
+    private final Set<String> publicScopes = new HashSet<>();
+    private final List<URI> addresses = new ArrayList<>();
+    private final Set<String> origins = new HashSet<>();
+    private Optional<SSLContext> tls = Optional.empty();
+    private GatewayLimits limits = GatewayLimits.DEFAULT;
+    private volatile GatewayServer server;
+
+    private HttpGateway(String host, int port) {
+        this.host = Objects.requireNonNull(host, "host");
+        this.port = port;
+    }
+
+    /**
+     * A gateway on an address of this machine. Any but a loopback address needs {@link #tls} and {@link #address}.
+     *
+     * @param port 0 for any that is free
+     */
+    public static HttpGateway listen(String host, int port) {
+        return new HttpGateway(host, port);
+    }
+
+    /** Serves HTTPS with the certificate of a context. */
+    public HttpGateway tls(SSLContext context) {
+        return configure(() -> tls = Optional.of(context));
+    }
+
+    /**
+     * Serves HTTPS with the key and certificate of a PKCS #12 file, which is read now.
+     *
+     * @throws LedgerException when it cannot be opened
+     */
+    public HttpGateway tls(Path keyStore, char[] password) {
+        try {
+            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509", "SunJSSE");
+            keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
+            SSLContext context = SSLContext.getInstance("TLSv1.3", "SunJSSE");
+            context.init(keys.getKeyManagers(), new TrustManager[0], null);
+            return tls(context);
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new LedgerException("the key store " + keyStore + " cannot be opened: " + e.getMessage(), e);
+        }
+    }
+
+    /** Adds an address under which clients reach the gateway, such as {@code https://ledger.example.org}; others are rejected. */
+    public HttpGateway address(URI value) {
+        return configure(() -> addresses.add(origin(value)));
+    }
+
+    /** Lets the pages of another site call the gateway (CORS). */
+    public HttpGateway allowOrigin(URI site) {
+        return configure(() -> origins.add(origin(site).toString()));
+    }
+
+    /** Lets an account read everything here, whatever its roles. */
+    public HttpGateway reader(AccountId account) {
+        return configure(() -> readers.add(Objects.requireNonNull(account, "account")));
+    }
+
+    /**
+     * Opens a part to clients that have not signed in.
+     *
+     * @param scope {@code ""} for all; {@code metrics}; {@code client} for genesis, schemas and submitting; {@code contracts},
+     *     {@code contracts/token} or {@code contracts/token/BalanceOf} for queries, tables and events
+     */
+    public HttpGateway publicScope(String scope) {
+        if (!scope.matches("|metrics|client|contracts(/[^/]+){0,2}")) {
+            throw new IllegalArgumentException(
+                    "a scope is empty, metrics, client, or contracts[/CONTRACT[/NAME]], not " + scope);
+        }
+        return configure(() -> publicScopes.add(scope));
+    }
+
+    /** Replaces {@link GatewayLimits#DEFAULT}. */
+    public HttpGateway limits(GatewayLimits value) {
+        return configure(() -> limits = Objects.requireNonNull(value, "limits"));
+    }
+
+    private HttpGateway configure(Runnable change) {
+        if (server != null) {
+            throw new IllegalStateException("this gateway has been started; make another");
+        }
+        change.run();
+        return this;
+    }
+
+    /** The form that browsers send (RFC 6454). */
+    static URI origin(URI address) {
+        if (address.getHost() == null || !address.toString().matches("https?://[^/?#@]+/?")) {
+            throw new IllegalArgumentException(
+                    "an address is https://HOST or https://HOST:PORT without a path, not " + address);
+        }
+        boolean usual = address.getPort() < 0
+                || address.getPort() == (address.getScheme().equals("https") ? 443 : 80);
+        return URI.create(address.getScheme() + "://" + address.getHost().toLowerCase(Locale.ROOT)
+                + (usual ? "" : ":" + address.getPort()));
+    }
+
+    /** The address of the page, once the node is open. */
+    public URI uri() {
+        if (server == null) {
+            throw new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service");
+        }
+        return server.addresses().get(0);
+    }
+
+    @Override
+    @SuppressWarnings("AddressSelection") // it listens on one
+    public synchronized void start(Ledger ledger) {
+        InetSocketAddress local = new InetSocketAddress(host, port);
+        if (local.isUnresolved()) {
+            throw new LedgerException("the gateway cannot listen on " + host + ": the name is unknown");
+        } else if (!local.getAddress().isLoopbackAddress() && (tls.isEmpty() || addresses.isEmpty())) {
+            throw new LedgerException(
+                    "a gateway on " + host + " needs TLS and its public address; give both, or listen on 127.0.0.1");
+        }
+        configure(() -> server = new GatewayServer(
+                        ledger, new GatewaySettings(local, tls, addresses, origins, readers, publicScopes, limits))
+                .start());
+    }
+
+    /** Closes all connections. A transaction that was submitted may still become final. */
+    @Override
+    public synchronized void close() {
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    record GatewaySettings(
+            InetSocketAddress local,
+            Optional<SSLContext> tls,
+            List<URI> addresses,
+            Set<String> origins,
+            Set<AccountId> readers,
+            Set<String> publicScopes,
+            GatewayLimits limits) {}
+}

@@ -1,0 +1,66 @@
+package org.tallystick.gateway;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.codec.MalformedException;
+
+/** Why a request is not answered; sent as {@code application/problem+json} (RFC 9457). */
+final class HttpProblem extends RuntimeException {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpProblem.class);
+
+    final int status;
+    private final String reason;
+    private final transient Optional<Documents.NamedRecord> revert;
+
+    HttpProblem(int status, String reason, String detail) {
+        this(status, reason, detail, Optional.empty());
+    }
+
+    HttpProblem(int status, String reason, String detail, Optional<Documents.NamedRecord> revert) {
+        super(detail, null, false, false);
+        this.status = status;
+        this.reason = reason;
+        this.revert = revert;
+    }
+
+    static HttpProblem notFound(String what) {
+        return new HttpProblem(404, "NOT_FOUND", "this node has no " + what);
+    }
+
+    static HttpProblem busy(String detail) {
+        return new HttpProblem(503, "BUSY", detail);
+    }
+
+    static HttpProblem of(Throwable fault) {
+        if (fault instanceof HttpProblem problem) {
+            return problem;
+        } else if (fault instanceof CompletionException || fault instanceof ExecutionException) {
+            return of(fault.getCause());
+        } else if (fault instanceof NumberFormatException) {
+            return new HttpProblem(400, "MALFORMED", "expected a number: " + fault.getMessage());
+        } else if (fault instanceof MalformedException || fault instanceof IllegalArgumentException) {
+            return new HttpProblem(400, "MALFORMED", String.valueOf(fault.getMessage()));
+        } else if (fault instanceof LedgerBusyException) {
+            return busy(fault.getMessage());
+        } else if (fault instanceof LedgerClosedException || fault instanceof InterruptedException) {
+            return new HttpProblem(503, "NOT_RUNNING", "the node is closing");
+        }
+        LOG.warn("a request failed", fault);
+        return new HttpProblem(500, "INTERNAL", "the node could not answer; its log has the reason");
+    }
+
+    Documents.Problem document() {
+        return new Documents.Problem(
+                status, HttpResponseStatus.valueOf(status).reasonPhrase(), reason, getMessage(), revert);
+    }
+
+    HttpAnswer answer() {
+        return new HttpAnswer(status, "application/problem+json", RecordJson.bytes(document()), false);
+    }
+}

@@ -1,0 +1,693 @@
+// The JavaScript client of Tallystick, for browsers and Node 20 or later.
+// Values have the JSON form of docs/http.md, bytes the forms of docs/formats.md.
+
+/** Why something failed. `reason` is a constant, such as BAD_PROOF or the name of a contract's reason. */
+export class LedgerError extends Error {
+  constructor(reason, message, more = {}) {
+    super(message);
+    Object.assign(this, more, { name: 'LedgerError', reason });
+  }
+}
+
+function check(holds, message, reason = 'MALFORMED') {
+  if (!holds) throw new LedgerError(reason, message);
+}
+
+// Bytes
+
+const ZERO = '00'.repeat(32);
+const utf8 = text => new TextEncoder().encode(text);
+const fromUtf8 = bytes => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+const times = (count, read) => Array.from({ length: count }, read);
+
+export const toHex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
+
+export function fromHex(hex) {
+  check(typeof hex === 'string' && hex.length % 2 === 0 && !/[^0-9a-f]/i.test(hex), 'expected pairs of hexadecimal digits');
+  return Uint8Array.from({ length: hex.length / 2 }, (_, i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16));
+}
+
+/** Joins byte arrays, single bytes, hexadecimal texts, and lists of these. */
+function join(...parts) {
+  const all = parts.flat(Infinity).map(part => typeof part === 'string' ? fromHex(part) : typeof part === 'number' ? [part] : part);
+  const out = new Uint8Array(all.reduce((sum, part) => sum + part.length, 0));
+  let at = 0;
+  for (const part of all) {
+    out.set(part, at);
+    at += part.length;
+  }
+  return out;
+}
+
+function uint(size, value) {
+  check(BigInt(value) >= 0n && BigInt(value) < 1n << BigInt(8 * size), `${value} does not fit ${size} bytes`);
+  return BigInt(value).toString(16).padStart(2 * size, '0');
+}
+
+const sized = (size, bytes) => [uint(size, bytes.length), bytes];
+const tag = name => utf8(`tallystick/${name}`.padEnd(16));
+const keyBytes = key => [1, key.slice('ed25519:'.length)];
+const sha256 = async (...parts) => toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', join(parts))));
+
+class Reader {
+  at = 0;
+  constructor(bytes) { this.all = bytes; }
+
+  /** Reads a value that fills the bytes exactly. */
+  static whole(bytes, read) {
+    const input = new Reader(bytes);
+    const value = read(input);
+    check(input.at === bytes.length, 'bytes are left after the value');
+    return value;
+  }
+
+  raw(size) {
+    check(size >= 0 && this.at + size <= this.all.length, 'the bytes end too early');
+    return this.all.subarray(this.at, this.at += size);
+  }
+
+  big(size) { return BigInt(`0x${toHex(this.raw(size))}`); }
+
+  uint(size, max = Number.MAX_SAFE_INTEGER) {
+    const value = this.big(size);
+    check(value <= max, `${value} is above ${max}`);
+    return Number(value);
+  }
+
+  expect(...parts) { check(toHex(this.raw(join(parts).length)) === toHex(join(parts)), 'unknown mark or version'); }
+  hash() { return toHex(this.raw(32)); }
+  bytes(size, max) { return this.raw(this.uint(size, max)); }
+  text() { return fromUtf8(this.bytes(2)); }
+  list(size, read, max = 65_535) { return times(this.uint(size, max), read); }
+  since(start) { return this.all.subarray(start, this.at); }
+
+  key() {
+    this.expect(1);
+    return `ed25519:${this.hash()}`;
+  }
+}
+
+// Values by schema
+
+const NUMBERS = { long: [8, 1n << 63n], instant: [8, 1n << 63n], int: [4, 1n << 31n], amount: [8, 0n] };
+const HEX = { hash: /^[0-9a-f]{64}$/, account: /^[0-9a-f]{64}$/, key: /^ed25519:[0-9a-f]{64}$/, signature: /^ed25519:[0-9a-f]{64}:[0-9a-f]{128}$/ };
+const NAME = { type: 'text', max: 64 };
+const named = operations => ({ type: 'named', of: operations.map(one => one.name) });
+const isDate = millis => millis >= -62_135_596_800_000 && millis <= 253_402_300_799_999;
+const instant = millis => isDate(millis) ? new Date(Number(millis)).toISOString() : String(millis);
+
+/** The bytes of a value. Numbers may also be BigInt or safe integers, and times Date. */
+export const encode = (schema, type, value, path = 'value') => join(write(schema, type, value, path));
+
+/** The bytes of a call, as a transaction or a proposal has them. */
+export const encodeCall = (schema, name, fields) => encode(schema, named(schema.calls), { ...fields, _type: name }, name);
+
+function write(schema, { type, of, max }, value, path) {
+  const expect = (holds, what) => check(holds, `${path}: expected ${what}`);
+  if (Object.hasOwn(NUMBERS, type)) {
+    const [size, offset] = NUMBERS[type];
+    const number = type === 'instant' && (value instanceof Date || /T.*(Z|[+-]\d\d:\d\d)$/.test(value)) ? +new Date(value) : value;
+    expect(/^-?\d+$/.test(number) && (typeof number !== 'number' || Number.isSafeInteger(number)),
+      type === 'instant' ? 'a time such as 2026-01-31T09:00:00Z' : 'a whole number');
+    expect(BigInt(number) >= -offset && BigInt(number) < 1n << BigInt(8 * size - 1), `a number in the range of ${type}`);
+    return uint(size, BigInt(number) + offset);
+  } else if (Object.hasOwn(HEX, type)) {
+    expect(typeof value === 'string' && HEX[type].test(value), `the form ${HEX[type].source}`);
+    return value.replace('ed25519:', '01').replace(':', '');
+  }
+  switch (type) {
+    case 'nothing': return [];
+    case 'optional': return value == null ? 0 : [1, write(schema, of, value, path)];
+    case 'boolean':
+      expect(typeof value === 'boolean', 'true or false');
+      return +value;
+    case 'text':
+      expect(typeof value === 'string' && !/[\0\p{Cs}]/u.test(value) && utf8(value).length <= max, `a text of at most ${max} bytes`);
+      return [utf8(value), 0];
+    case 'bytes':
+      expect(typeof value === 'string' && value.length <= 2 * max, `at most ${max} bytes in hexadecimal; '' for none`);
+      return sized(2, fromHex(value));
+    case 'list':
+      expect(Array.isArray(value) && value.length <= max, `a list of at most ${max} items`);
+      return [uint(2, value.length), value.map((item, i) => write(schema, of, item, `${path}[${i}]`))];
+    case 'named': {
+      const name = value?._type ?? (of.length === 1 && of[0]);
+      expect(of.includes(name), `one of ${of.join(', ')}`);
+      return [write(schema, NAME, name, path), write(schema, { type: name }, value, path)];
+    }
+  }
+  const parts = schema.types[type];
+  if (typeof parts[0] === 'string') {
+    expect(parts.includes(value), `one of ${parts.join(', ')}`);
+    return parts.indexOf(value);
+  }
+  const names = parts.map(field => field.name);
+  expect(value && typeof value === 'object' && Object.keys(value).every(name => name === '_type' || names.includes(name)),
+    `the fields ${names.join(', ')}`);
+  return parts.map(field => write(schema, field, value[field.name], `${path}.${field.name}`));
+}
+
+/** The value that some bytes stand for. */
+export const decode = (schema, type, bytes) => Reader.whole(bytes, input => read(schema, type, input));
+
+/** A call as `{contract, name, value}`. */
+export function decodeCall(schema, bytes) {
+  const { _type: name, ...value } = decode(schema, named(schema.calls), bytes);
+  return { contract: schema.contract, name, value };
+}
+
+function read(schema, { type, of, max }, input) {
+  if (Object.hasOwn(NUMBERS, type)) {
+    const number = input.big(NUMBERS[type][0]) - NUMBERS[type][1];
+    check(number < 1n << 63n, 'an amount is too large');
+    return type === 'int' ? Number(number) : type === 'instant' ? instant(number) : String(number);
+  }
+  switch (type) {
+    case 'nothing': return null;
+    case 'boolean': return input.uint(1, 1) === 1;
+    case 'hash': case 'account': return input.hash();
+    case 'key': return input.key();
+    case 'signature': return `${input.key()}:${toHex(input.raw(64))}`;
+    case 'bytes': return toHex(input.bytes(2, max));
+    case 'optional': return input.uint(1, 1) ? read(schema, of, input) : null;
+    case 'list': return input.list(2, () => read(schema, of, input), max);
+    case 'text': {
+      const size = input.all.indexOf(0, input.at) - input.at;
+      check(size >= 0 && size <= max, `a text has at most ${max} bytes`);
+      return fromUtf8(input.raw(size + 1).subarray(0, size));
+    }
+    case 'named': {
+      const name = read(schema, NAME, input);
+      check(of.includes(name), `${name} is none of ${of.join(', ')}`);
+      return { _type: name, ...read(schema, { type: name }, input) };
+    }
+  }
+  const parts = schema.types[type];
+  if (typeof parts[0] === 'string') return parts[input.uint(1, parts.length - 1)];
+  return Object.fromEntries(parts.map(field => [field.name, read(schema, field, input)]).filter(([, value]) => value !== null));
+}
+
+// Keys and signatures
+
+/** An Ed25519 key. `publicKey` is `ed25519:…`; `account` is the id of the account that began with it. */
+export class Key {
+  /** A new key. Only an exportable one can be written with toPem(). */
+  static async generate({ exportable = false } = {}) {
+    const pair = await crypto.subtle.generateKey('Ed25519', exportable, ['sign', 'verify']);
+    return Key.#of(pair.privateKey, new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)));
+  }
+
+  /** Reads a key as `openssl genpkey -algorithm ed25519` writes it. It cannot be exported again. */
+  static async fromPem(text) {
+    const bytes = base64 => Uint8Array.from(atob(base64), letter => letter.charCodeAt(0));
+    const load = exportable => crypto.subtle.importKey('pkcs8', bytes(text.replace(/-----.*?-----|\s/g, '')), 'Ed25519', exportable, ['sign']);
+    try {
+      const { x } = await crypto.subtle.exportKey('jwk', await load(true));
+      return await Key.#of(await load(false), bytes(x.replaceAll('-', '+').replaceAll('_', '/')));
+    } catch (cause) {
+      throw new LedgerError('BAD_KEY', 'expected an Ed25519 key in PEM, without a passphrase', { cause });
+    }
+  }
+
+  static async #of(secret, raw) {
+    return Object.assign(new Key(), { secret, publicKey: `ed25519:${toHex(raw)}`, account: await sha256(tag('acct'), 1, raw) });
+  }
+
+  static #stored(work) {
+    return new Promise((resolve, reject) => {
+      const open = indexedDB.open('tallystick');
+      open.onupgradeneeded = () => open.result.createObjectStore('keys');
+      open.onerror = () => reject(open.error);
+      open.onsuccess = () => {
+        const transaction = open.result.transaction('keys', 'readwrite', { durability: 'strict' });
+        const request = work(transaction.objectStore('keys'));
+        transaction.oncomplete = () => resolve(request.result);
+        transaction.onabort = () => reject(transaction.error);
+        open.result.close();
+      };
+    });
+  }
+
+  /** The key that this browser keeps under a name, or undefined. */
+  static async load(name = 'key') {
+    const kept = await Key.#stored(keys => keys.get(name));
+    return kept && Object.assign(new Key(), kept);
+  }
+
+  static forget(name = 'key') { return Key.#stored(keys => keys.delete(name)); }
+
+  /** Keeps the key in this browser; fails rather than replace another. */
+  save(name = 'key') { return Key.#stored(keys => keys.add({ ...this }, name)); }
+
+  async toPem() {
+    const base64 = btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.exportKey('pkcs8', this.secret))));
+    return ['BEGIN', 'END'].map(mark => `-----${mark} PRIVATE KEY-----\n`).join(`${base64}\n`);
+  }
+
+  /** The public key and its signature, as `ed25519:KEY:SIGNATURE`. */
+  async sign(message) { return `${this.publicKey}:${toHex(new Uint8Array(await crypto.subtle.sign('Ed25519', this.secret, message)))}`; }
+}
+
+const signAll = async (keys, ...message) => (await Promise.all(keys.map(key => key.sign(join(message))))).sort();
+
+async function isSigned(key, signature, ...message) {
+  const verifier = await crypto.subtle.importKey('raw', fromHex(keyBytes(key)[1]), 'Ed25519', false, ['verify']);
+  return crypto.subtle.verify('Ed25519', verifier, signature, join(message));
+}
+
+/** The account under which a contract acts, such as that of the governors together. */
+export const contractAccount = name => sha256(tag('contr'), sized(2, utf8(name)));
+
+/** Signs a transaction without a gateway; gives `{id, body, signatures}` for Client.submit. */
+export async function signTransaction({ chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments = [] }, keys) {
+  const body = join(1, chainId, sender, uint(2, lane), uint(8, sequence), uint(8, validUntil), sized(2, utf8(contract)),
+    sized(4, call), uint(8, resourceLimit), sized(1, attachments));
+  const id = await sha256(tag('txid'), body);
+  return { id, body: toHex(body), signatures: await signAll(keys, tag('tx/1'), chainId, id) };
+}
+
+/** Signs a record for another account to submit; gives the value of a field `Signed<name>`. Needs no gateway. */
+export async function signStatement(chainId, schema, name, fields, keys, signer = keys[0].account) {
+  const record = encode(schema, { type: 'named', of: [name] }, fields, name);
+  const signatures = await signAll(keys, tag('state'), chainId, sized(2, utf8(schema.contract)), record, signer);
+  return { ledger: chainId, contract: schema.contract, statement: fields, signer, signatures };
+}
+
+// Proofs
+
+const proven = (holds, message) => check(holds, message, 'BAD_PROOF');
+
+/** Validators and parameters; a genesis has other fields between them. */
+function readConfig(input, between = () => {}) {
+  let start = input.at;
+  input.expect(1);
+  const epoch = input.uint(8);
+  const validators = input.list(2, () => ({ name: input.text(), key: input.key(), node: input.key() }));
+  const first = input.since(start);
+  between();
+  start = input.at;
+  input.expect(1);
+  input.raw(32);
+  const lanes = input.uint(4);
+  input.raw(12);
+  input.bytes(2);
+  return { epoch, validators, lanes, bytes: join(first, input.since(start)) };
+}
+
+/** Reads the bytes of a genesis. Its `chainId` is their hash: compare it with one that you trust. */
+export async function readGenesis(bytes) {
+  const chainId = await sha256(tag('chain'), bytes);
+  return Reader.whole(bytes, input => {
+    const version = input.uint(2, 2);
+    const genesis = { chainId, network: input.text(), time: instant(input.big(8)), engine: input.text() };
+    genesis.config = readConfig(input, () => [input.uint(1), input.list(4, () => input.key())]);
+    genesis.contracts = input.list(4, () => ({ name: input.text(), version: input.uint(4), schema: fromUtf8(input.bytes(4)) }));
+    input.list(4, () => [input.raw(33), input.list(1, () => input.key()), input.uint(1), input.list(1, () => input.hash())]);
+    if (version === 2) {
+      input.expect(1);
+      genesis.governors = input.list(1, () => ({ name: input.text(), account: input.hash(), key: input.key() }));
+      Object.assign(genesis, { threshold: input.uint(1), recoveryThreshold: input.uint(1) });
+    }
+    return genesis;
+  });
+}
+
+async function readHeader(bytes) {
+  const hash = await sha256(tag('block'), bytes);
+  return Reader.whole(bytes, input => {
+    input.expect(0, 1);
+    return {
+      hash, chainId: input.hash(), height: input.uint(8), parent: input.hash(), timestamp: input.uint(8), proposer: input.key(),
+      count: input.uint(4), transactionRoot: input.hash(), receiptRoot: input.hash(), stateRoot: input.hash(),
+      historyRoot: input.hash(), config: input.hash(), nextConfig: input.hash(), engineFields: toHex(input.bytes(2)),
+    };
+  });
+}
+
+/** The names of the validators whose finalize votes a certificate of the engine bft holds. */
+async function checkCertificate(header, certificate, { epoch, validators }) {
+  const { view, votes } = Reader.whole(certificate, input => {
+    input.expect(1, 0, header.chainId, uint(8, epoch), 1, 3, 3);
+    const view = input.raw(8);
+    proven(input.uint(8) === header.height && input.hash() === header.hash, 'the certificate is of another block');
+    const bitmap = input.raw((validators.length + 7) >> 3);
+    return { view, votes: validators.filter((_, i) => bitmap[i >> 3] >> (i & 7) & 1).map(one => ({ ...one, signature: input.bytes(2) })) };
+  });
+  proven(header.engineFields === uint(8, epoch), 'the block is of another epoch');
+  proven(votes.length >= validators.length - Math.floor((validators.length - 1) / 3), 'too few validators signed the block');
+  for (const { name, key, signature } of votes) {
+    proven(await isSigned(key, signature, tag('cons1'), header.chainId, 3, uint(8, epoch), view, uint(8, header.height), header.hash),
+      `the signature of ${name} is wrong`);
+  }
+  return votes.map(vote => vote.name);
+}
+
+async function checkRecovery(genesis, header, certificate, next) {
+  const statement = join(1, uint(8, header.height - 1), header.parent, uint(8, header.timestamp), next.bytes);
+  const signatures = new Map(Reader.whole(certificate, input => {
+    input.expect(statement);
+    return input.list(1, () => [input.key(), input.raw(64)]);
+  }));
+  proven(signatures.size >= genesis.recoveryThreshold, 'too few governors signed the recovery');
+  for (const [key, signature] of signatures) {
+    proven(genesis.governors.some(one => one.key === key) && await isSigned(key, signature, tag('recov'), genesis.chainId, statement),
+      'a signature of the recovery is wrong');
+  }
+}
+
+/** Reads a path, and checks that it leads from an entry to the root of a list (RFC 6962). */
+async function checkIncluded(input, entry, index, size, root) {
+  const path = input.list(1, () => input.hash(), 64);
+  const climb = async (at, count) => {
+    if (count === 1) return sha256(0, entry);
+    const left = 2 ** ((count - 1).toString(2).length - 1);
+    const sibling = path.pop();
+    proven(sibling, 'a path is too short');
+    return at < left ? sha256(1, await climb(at, left), sibling) : sha256(1, sibling, await climb(at - left, count - left));
+  };
+  proven(index < size && await climb(index, size) === root && path.length === 0, 'an entry is not in the block that it names');
+}
+
+function readKeyProof(input) {
+  const end = input.uint(1, 2);
+  return { end, other: end === 2 && [input.hash(), input.hash()], siblings: input.list(2, () => input.hash(), 256) };
+}
+
+/** The state root that the bytes of a key proof lead to; `value` is null for a key without one. */
+export async function stateRoot(space, key, value, proof) {
+  const { end, other, siblings } = Reader.whole(proof, readKeyProof);
+  const bits = hash => BigInt(`0x${hash}`).toString(2).padStart(256, '0').slice(0, siblings.length);
+  const hashed = await sha256(tag('state'), sized(1, utf8(space)), key);
+  proven((end === 1) === (value !== null) && (!other || other[0] !== hashed && bits(other[0]) === bits(hashed)), 'the path is of another key');
+  let hash = end === 0 ? ZERO : await sha256(0, other || [hashed, await sha256(value)]);
+  for (const [i, sibling] of siblings.entries()) {
+    hash = await sha256(1, bits(hashed).at(-1 - i) === '0' ? [hash, sibling] : [sibling, hash]);
+  }
+  return hash;
+}
+
+async function readTransaction(bytes) {
+  const input = new Reader(bytes);
+  input.expect(1);
+  const transaction = {
+    chainId: input.hash(), sender: input.hash(), lane: input.uint(2), sequence: input.big(8), validUntil: input.big(8),
+    contract: input.text(), call: input.bytes(4), resourceLimit: input.big(8), attachments: input.list(1, () => input.hash()),
+  };
+  return { id: await sha256(tag('txid'), input.since(0)), ...transaction };
+}
+
+function readReceipt(input) {
+  const record = () => ({ contract: input.text(), name: input.text(), data: input.bytes(2) });
+  input.expect(1);
+  const place = { id: input.hash(), height: input.uint(8), index: input.uint(4) };
+  const kind = input.uint(1, 3);
+  const outcome = kind === 1 ? { status: 'SUCCEEDED', result: input.bytes(2) }
+    : kind === 2 ? { status: 'REVERTED', revert: record() } : { status: 'FAILED', cause: input.uint(1) };
+  return { ...place, ...outcome, resources: input.big(8), events: input.list(1, record) };
+}
+
+async function checkClaim(input, block, found) {
+  const kind = input.uint(1);
+  if (kind === 1) {
+    const [index, bytes] = [input.uint(4), input.bytes(4)];
+    await checkIncluded(input, bytes, index, block.count, block.transactionRoot);
+    found.transactions.push(await readTransaction(bytes));
+  } else if (kind === 2) {
+    const bytes = input.bytes(4);
+    const receipt = Reader.whole(bytes, readReceipt);
+    await checkIncluded(input, bytes, receipt.index, block.count, block.receiptRoot);
+    found.receipts.push(receipt);
+  } else {
+    proven(kind === 3, 'this client checks claims about transactions, receipts and state');
+    const [space, key, value, start] = [input.text(), input.bytes(2), input.uint(1, 1) ? input.bytes(4) : null, input.at];
+    readKeyProof(input);
+    proven(await stateRoot(space, key, value, input.since(start)) === block.stateRoot, 'a value is not in the state of the block');
+    found.values.push({ space, key: toHex(key), value });
+  }
+}
+
+/**
+ * Checks a proof file against a genesis, through all changes of validators; throws BAD_PROOF unless it holds.
+ * Gives `{height, hash, time, signers, validators, transactions, receipts, values}`.
+ */
+export async function verifyProof(genesis, file) {
+  check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
+  const input = new Reader(file.subarray(0, -32));
+  let [config, height] = [genesis.config, 0];
+  const nextHeader = async () => {
+    const header = await readHeader(input.bytes(2));
+    proven(header.chainId === genesis.chainId, 'the proof is of another ledger');
+    proven(header.config === await sha256(tag('conf'), config.bytes) && header.height > height, 'a block does not follow from the genesis');
+    height = header.height;
+    return header;
+  };
+  try {
+    proven(await sha256(input.all) === toHex(file.subarray(-32)), 'the file is damaged');
+    input.expect(tag('proof'), 1);
+    for (let steps = input.uint(2, 4_096); steps > 0; steps--) {
+      const [last, certificate, next] = [await nextHeader(), input.bytes(4), readConfig(input)];
+      await (last.engineFields === toHex(utf8('recovery')) ? checkRecovery(genesis, last, certificate, next) : checkCertificate(last, certificate, config));
+      proven(last.nextConfig === await sha256(tag('conf'), next.bytes) && next.epoch === config.epoch + 1, 'a block does not name the next validators');
+      config = next;
+    }
+    const attested = await nextHeader();
+    const signers = await checkCertificate(attested, input.bytes(4), config);
+    const block = input.uint(1, 1) ? await readHeader(input.bytes(2)) : attested;
+    if (block !== attested) await checkIncluded(input, block.hash, block.height, attested.height, attested.historyRoot);
+    const found = { transactions: [], receipts: [], values: [] };
+    for (let claims = input.uint(2, 1_000); claims > 0; claims--) await checkClaim(input, block, found);
+    proven(input.at === input.all.length, 'bytes are left after the proof');
+    return { height: String(block.height), hash: block.hash, time: instant(block.timestamp), signers, validators: config.validators.length, ...found, file };
+  } catch (cause) {
+    throw new LedgerError(cause.name === 'NotSupportedError' ? 'UNSUPPORTED' : 'BAD_PROOF', cause.message, { cause });
+  }
+}
+
+// The gateway
+
+/** SHA-256 of the schemas of the built-in contracts, as compact JSON without labels. They never change. */
+const BUILT_IN = new Map([
+  ['access', '5b44ae0d72b641a5f8773b1af0b0b0938ee321822f2cc0ac075a286524937a4a'],
+  ['accounts', '52f55e21963890d5dae6e778056f5626a58380c6d5db171d12ab6131e3428cd2'],
+  ['governance', '087f91ef0bd630f69db1527288af44d919c3c6d22c651a4e4e38d66344f4f846'],
+  ['members', '974c9ee7d3b88e7a797680765ef990e9ff15943fb25903f4a5a0d24e69bc9854'],
+  ['registry', 'ef44f5cd4a1fe3798da4aa48bb726c5688de21c5626c2ae752ce31c7da18af67'],
+  ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
+]);
+
+const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
+const isPassing = error => error.reason === 'UNREACHABLE' || error.status === 429 || error.status >= 500;
+
+function search(parameters) {
+  const pairs = Object.entries(parameters).flatMap(([name, values]) => [values ?? []].flat().map(value => [name, value]));
+  return `?${new URLSearchParams(pairs)}`;
+}
+
+/**
+ * Connects to a gateway. Options: `chainId`, the ledger that you mean; without it the gateway's word is taken for it.
+ * `key`, or `keys` and `account`, to sign in and to make calls. `now`, a clock in Unix milliseconds.
+ */
+export async function connect(url, { chainId, key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = {}) {
+  const client = Object.assign(new Client(), { origin: new URL(url).origin, keys, account, now });
+  client.chainId = chainId ?? (await client.health()).chainId;
+  const [genesis] = await Promise.all([client.get('/v1/genesis'), client.refresh()]);
+  client.genesis = await readGenesis(fromHex(genesis.encoded));
+  check(client.genesis.chainId === client.chainId, `the gateway serves the ledger ${client.genesis.chainId}`, 'WRONG_CHAIN');
+  return client;
+}
+
+class Client {
+  #statement = { until: 0 };
+  #trusted = new Map();
+  #lanes = new Set();
+
+  /** What follows `Authorization: Bearer`; valid for at least two more minutes. */
+  async token() {
+    if (this.#statement.until - this.now() < 120_000) {
+      const until = this.now() + 300_000;
+      const signatures = await signAll(this.keys, tag('read1'), this.chainId, sized(2, utf8(this.origin)), this.account, uint(8, until));
+      this.#statement = { until, token: [this.account, until, ...signatures.flatMap(one => one.split(':').slice(1))].join('.') };
+    }
+    return this.#statement.token;
+  }
+
+  #reach(promise) {
+    return promise.catch(cause => { throw new LedgerError('UNREACHABLE', `${this.origin} does not answer`, { cause }); });
+  }
+
+  async #fetch(path, json, signal = AbortSignal.timeout(45_000)) {
+    const headers = { ...json && { 'content-type': 'application/json' }, ...this.keys.length && { authorization: `Bearer ${await this.token()}` } };
+    const body = json && JSON.stringify(json, (_, value) => typeof value === 'bigint' ? String(value) : value);
+    const response = await this.#reach(fetch(this.origin + path, { method: json ? 'POST' : 'GET', headers, body, signal }));
+    if (response.ok) return response;
+    const { reason, detail, revert } = await this.#reach(response.json());
+    throw new LedgerError(reason ?? 'UNREACHABLE', detail ?? response.statusText, { status: response.status, revert }); // or a proxy's
+  }
+
+  async #post(path, json) { return this.#reach((await this.#fetch(path, json)).json()); }
+
+  /** The gateway's JSON for a path, such as `/v1/blocks`. */
+  get(path, parameters) { return this.#post(parameters ? path + search(parameters) : path); }
+
+  health() { return this.#reach(fetch(`${this.origin}/health/live`).then(response => response.json())); }
+
+  /** Reads `contracts` again: the schemas as the gateway shows them, by name. Needed for the calls of a new version. */
+  async refresh() { this.contracts = new Map((await this.get('/v1/contracts')).contracts.map(one => [one.contract, one])); }
+
+  /** A schema that is safe to sign with: built in, part of the genesis, or proven. Labels of built-in ones are the gateway's. */
+  async schema(name) {
+    if (!this.contracts.has(name)) await this.refresh();
+    const shown = this.contracts.get(name);
+    check(shown, `there is no contract ${name}; there are ${[...this.contracts.keys()].join(', ')}`, 'UNKNOWN_CONTRACT');
+    if (this.#trusted.get(name)?.version !== (shown.version ?? 0)) {
+      const first = this.genesis.contracts.find(one => one.name === name && one.version === shown.version)?.schema;
+      const builtIn = !first && BUILT_IN.get(name) === await sha256(utf8(JSON.stringify({ ...shown, labels: {} })));
+      this.#trusted.set(name, builtIn ? shown : JSON.parse(first || await this.#provenSchema(name)));
+    }
+    return this.#trusted.get(name);
+  }
+
+  async #provenSchema(name) {
+    const { value } = await this.#proveValue(`schemas/${name}`, '', toHex(utf8(`s${name}`)));
+    proven(value, `the ledger has no schema of ${name}`);
+    return fromUtf8(value);
+  }
+
+  /** Signs a call once, submits it, and gives the final transaction. Throws the contract's reason if it reverts. */
+  async call(contract, name, fields = {}) {
+    check(this.keys.length, 'connect with a key to make calls', 'NO_KEY');
+    const call = encodeCall(await this.schema(contract), name, fields);
+    while (this.#lanes.size >= Math.min(this.genesis.config.lanes, 64)) await pause(20);
+    let own = 0;
+    while (this.#lanes.has(own)) own++;
+    this.#lanes.add(own);
+    try {
+      const { lane, sequence, resourceLimit, validUntil } = await this.get(`/v1/accounts/${this.account}/lanes/${own}`);
+      const left = Math.min(Date.parse(validUntil) - this.now(), 600_000); // else a gateway could keep the call for later
+      check(left > 0, "this clock is ahead of the gateway's", 'EXPIRED');
+      const until = this.now() + Math.round(left * (1 - Math.random() / 4)); // else it could make this call equal an earlier one
+      const body = { chainId: this.chainId, sender: this.account, lane, sequence, validUntil: until, contract, call, resourceLimit };
+      return await this.#submit(await signTransaction(body, this.keys), true);
+    } finally {
+      this.#lanes.delete(own);
+    }
+  }
+
+  /**
+   * Sends the same signed transaction until it is final, for 150 seconds; gives and throws as call(). INDETERMINATE has the
+   * `transaction`, which may be or become final: submit it again rather than sign another.
+   */
+  submit(transaction) { return this.#submit(transaction, false); }
+
+  async #submit(transaction, unsent) {
+    const { id, body, signatures } = transaction;
+    let cause;
+    for (let end = Date.now() + 150_000, first = unsent; Date.now() < end; first = false) {
+      try {
+        const { status, detail, receipt } = await this.#post('/v1/transactions', { body, signatures });
+        if (status === 'SUCCEEDED') return { id, status, receipt };
+        if (receipt) throw new LedgerError(receipt.revert?.name ?? status, detail, { revert: receipt.revert, id });
+      } catch (error) {
+        cause = error;
+        if (error.id || first && !isPassing(error)) throw error;
+        if (!isPassing(error)) break; // an earlier attempt may have reached other nodes
+      }
+      await pause(1_000);
+    }
+    throw new LedgerError('INDETERMINATE', `it is not known whether transaction ${id} is final: ${cause?.message ?? 'it is pending'}`, { id, transaction, cause });
+  }
+
+  /** The gateway's answer to a query; undefined for an absent value. */
+  async query(contract, name, fields = {}) { return (await this.#post(`/v1/contracts/${contract}/queries/${name}`, fields)).value; }
+
+  /** `{rows, height, next}` of a table or event. Options: `where`, `order`, `after`, `limit`. */
+  list(contract, name, options) { return this.get(`/v1/contracts/${contract}/rows/${name}`, options); }
+
+  /**
+   * Yields `{data, position}` of 'blocks', 'events' or 'rows', each once, and reconnects by itself. Options: `from` (a height, or
+   * the last position handled), `contract`, `name`, `signal` to end it, `onConnection(true or false)`.
+   */
+  async *stream(kind, { from, contract, name, signal, onConnection = () => {} } = {}) {
+    while (!signal?.aborted) {
+      const link = new AbortController();
+      const abort = () => link.abort();
+      const unlessSilent = promise => {
+        const timer = setTimeout(abort, 15_000); // three heartbeats
+        return promise.finally(() => clearTimeout(timer));
+      };
+      signal?.addEventListener('abort', abort);
+      try {
+        const response = await unlessSilent(this.#fetch(`/v1/streams/${kind}${search({ from, contract, name })}`, undefined, link.signal));
+        const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+        onConnection(true);
+        for (let rest = '', piece; !(piece = await unlessSilent(this.#reach(reader.read()))).done;) {
+          const messages = (rest + piece.value).split('\n\n');
+          rest = messages.pop();
+          for (const message of messages) {
+            const { id, event, data } = Object.fromEntries(message.split('\n').map(line => line.split(/: (.*)/s)));
+            const json = data && JSON.parse(data);
+            from = id ?? from;
+            if (event && json.reason !== 'EXPIRED') throw new LedgerError(json.reason, json.detail, { status: json.status });
+            if (json && !event) yield { data: json, position: id };
+          }
+        }
+      } catch (error) {
+        if (signal?.aborted) return;
+        onConnection(false);
+        if (!isPassing(error)) throw error;
+      } finally {
+        signal?.removeEventListener('abort', abort);
+        abort();
+      }
+      await pause(500 + 1_000 * Math.random());
+    }
+  }
+
+  async #prove(path) {
+    return verifyProof(this.genesis, new Uint8Array(await this.#reach((await this.#fetch(`/v1/proofs/${path}`)).arrayBuffer())));
+  }
+
+  async #proveValue(path, space, key) {
+    const proof = await this.#prove(path);
+    const held = proof.values.find(one => one.space === space && one.key === key);
+    proven(held, 'the proof is of another key');
+    return { ...proof, value: held.value };
+  }
+
+  /** Checks that the block at a height is final; gives what verifyProof gives. */
+  async proveBlock(height) {
+    const proof = await this.#prove(`blocks/${height}`);
+    proven(proof.height === String(height), 'the proof is of another block');
+    return proof;
+  }
+
+  /** Checks that a transaction is final; adds its `status`, `sender`, `call`, `events` and `revert`, all read from the proof. */
+  async proveTransaction(id) {
+    const proof = await this.#prove(`transactions/${id}`);
+    const [transaction, receipt] = [proof.transactions, proof.receipts].map(all => all.find(one => one.id === id));
+    proven(transaction && receipt, 'the proof is of another transaction');
+    const record = async ({ contract, name, data }) => {
+      const schema = this.contracts.has(contract) && await this.schema(contract);
+      try {
+        return name ? { contract, name, value: decode(schema, { type: name }, data) } : decodeCall(schema, data);
+      } catch {
+        return { contract, name, encoded: toHex(data) }; // no schema describes these bytes
+      }
+    };
+    return {
+      ...proof, id, status: receipt.status, sender: transaction.sender,
+      call: await record({ contract: transaction.contract, name: '', data: transaction.call }),
+      events: await Promise.all(receipt.events.map(record)), revert: receipt.revert && await record(receipt.revert),
+    };
+  }
+
+  /** Checks the `value` of a key in a table, null when it has none. It held at the proof's `time`, which a gateway can choose. */
+  async proveRow(contract, table, key) {
+    const schema = await this.schema(contract);
+    const index = schema.tables.findIndex(one => one.name === table);
+    check(index >= 0, `${contract} has the tables ${schema.tables.map(one => one.name).join(', ')}`);
+    const stateKey = toHex(join(index + 1, encode(schema, schema.tables[index].key, key, 'key')));
+    const proof = await this.#proveValue(`state/${contract}/${stateKey}`, contract, stateKey);
+    return { ...proof, value: proof.value && decode(schema, schema.tables[index].value, proof.value) };
+  }
+}

@@ -1,0 +1,144 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.projection.Town.FAMILY;
+import static org.tallystick.projection.Town.FOUNDATION;
+import static org.tallystick.projection.Town.MUNICIPALITY;
+
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.projection.Grants;
+import org.tallystick.projection.Town;
+import tools.jackson.databind.JsonNode;
+
+class GatewayAccessTest extends GatewayFixture {
+    private static final String WHO = "/v1/contracts/grants/queries/WhoAsks";
+
+    @Test
+    void onlyHealthIsPublic() {
+        open();
+        JsonNode paths = json(get("/v1/openapi.json")).get("paths");
+        String stranger = statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY);
+        assertThat(paths.size()).isGreaterThan(50);
+        paths.properties()
+                .forEach(path -> path.getValue().propertyNames().forEach(method -> {
+                    String address = path.getKey().replaceAll("\\{\\w+}", "1");
+                    for (String shown : Arrays.asList(null, stranger)) {
+                        token = shown;
+                        assertThat(outcome(method.equals("get") ? get(address) : post(address, "{}")))
+                                .as(address)
+                                .isEqualTo(
+                                        address.startsWith("/health/")
+                                                ? "200"
+                                                : shown == null ? "401 NO_STATEMENT" : "403 MissingRole");
+                    }
+                }));
+    }
+
+    @Test
+    void aStatementCountsForOneGatewayAShortTimeAndThePresentKeys() {
+        gateway.reader(Town.id(FAMILY));
+        open();
+        AccountId id = Town.id(FAMILY);
+        List<PublicKey> keys = Stream.of(MUNICIPALITY.publicKey(), FOUNDATION.publicKey())
+                .sorted()
+                .toList();
+        ledger.account(FAMILY)
+                .call(new AccountsContract.ChangeKeys(new AccountsContract.Keys(keys, 2, List.of())))
+                .join()
+                .resultOrThrow();
+        Map.of(
+                        statement(gateway.uri(), id, 60, MUNICIPALITY, FOUNDATION),
+                        "200",
+                        statement(URI.create("https://other.example"), id, 60, MUNICIPALITY, FOUNDATION),
+                        "401 BAD_SIGNATURE",
+                        statement(gateway.uri(), id, -1, MUNICIPALITY, FOUNDATION),
+                        "401 EXPIRED",
+                        statement(gateway.uri(), id, 900, MUNICIPALITY, FOUNDATION),
+                        "401 VALID_TOO_LONG",
+                        statement(gateway.uri(), id, 60, MUNICIPALITY, MUNICIPALITY),
+                        "401 WRONG_SIGNERS",
+                        statement(gateway.uri(), id, 60, FAMILY),
+                        "401 WRONG_SIGNERS",
+                        statement(gateway.uri(), Town.id(MUNICIPALITY), 60, FAMILY),
+                        "401 WRONG_SIGNERS",
+                        statement(gateway.uri(), id, 60),
+                        "401 MALFORMED")
+                .forEach((shown, expected) -> {
+                    token = shown;
+                    assertThat(outcome(get("/v1/status"))).isEqualTo(expected);
+                });
+    }
+
+    @Test
+    void aRoleCoversItsScopeUntilItIsRevokedAlsoInAnOpenStream() {
+        open();
+        AccessContract.Holder holder = new AccessContract.Holder(HttpGateway.ROLE, Town.id(FAMILY), "contracts/grants");
+        Town.decide(ledger, new AccessContract.Grant(holder, AccessContract.Terms.UNLIMITED));
+        signIn(FAMILY);
+        assertThat(json(post(WHO, "{}")).get("value").asString())
+                .isEqualTo(Town.id(FAMILY).toString());
+        assertThat(Stream.of(
+                                "blocks",
+                                "streams/events",
+                                "streams/events?name=grants",
+                                "contracts/token/rows/balances",
+                                "proofs/state/token/01")
+                        .map(path -> outcome(get("/v1/" + path))))
+                .containsOnly("403 MissingRole");
+        Stream<String> events = lines(request("/v1/streams/events?contract=grants"));
+        Town.decide(ledger, new AccessContract.Revoke(holder));
+        await().until(() -> outcome(post(WHO, "{}")).equals("403 MissingRole"));
+        Town.call(ledger, Town.grant(1, 1, "secret"));
+        assertThat(events.collect(Collectors.joining()))
+                .contains("event: problem", "MissingRole")
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void aPublicQueryKnowsThatItsReaderHasNotSignedIn() {
+        gateway.publicScope("contracts/grants/WhoAsks").publicScope("contracts/grants/Fi");
+        open();
+        token = null;
+        assertThat(json(post(WHO, "{}")).get("value").asString()).isEqualTo(Hash.ZERO.toHex());
+        assertThat(outcome(post("/v1/contracts/grants/queries/Find", "{}"))).isEqualTo("401 NO_STATEMENT");
+        assertThat(outcome(get("/v1/proofs/state/grants/01?name=WhoAsks"))).isEqualTo("400 MALFORMED");
+        assertThat(ledger.query(new Grants.WhoAsks()).join()).isEmpty();
+    }
+
+    @Test
+    void otherSitesAndReboundNamesAreRejected() throws Exception {
+        gateway.publicScope("").allowOrigin(URI.create("https://friend.example"));
+        open();
+        for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1")) {
+            assertThat(outcome(send(request("/v1/status").header("origin", origin))))
+                    .isEqualTo("403 FOREIGN_ORIGIN");
+        }
+        assertThat(outcome(send(request("/v1/status").header("sec-fetch-site", "cross-site"))))
+                .isEqualTo("403 FOREIGN_ORIGIN");
+        HttpRequest.Builder preflight = request("/v1/transactions")
+                .header("origin", "https://friend.example")
+                .method("OPTIONS", HttpRequest.BodyPublishers.noBody());
+        assertThat(send(preflight).headers().allValues("access-control-allow-origin"))
+                .containsExactly("https://friend.example");
+        assertThat(status(raw("GET /health/live HTTP/1.1\nHost: evil.example:"
+                        + gateway.uri().getPort() + "\n\n")))
+                .isEqualTo("421");
+        assertThat(status(raw("GET /v1/status HTTP/1.1\nHost: 10.0.0.7:8443\n\n")))
+                .isEqualTo("421");
+        assertThat(status(raw("GET /health/live HTTP/1.1\nHost: 10.0.0.7:8443\n\n")))
+                .isEqualTo("200");
+    }
+}

@@ -1,0 +1,247 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.projection.Town.FAMILY;
+import static org.tallystick.projection.Town.FOUNDATION;
+import static org.tallystick.projection.Town.NASTY;
+
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Ledger;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.Bytes;
+import org.tallystick.projection.Grants;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.projection.Town;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+class GatewayApiTest extends GatewayFixture {
+    private JsonNode api;
+
+    /** The answer, which must be as the OpenAPI document describes it. */
+    private JsonNode described(HttpResponse<String> response) {
+        api = api == null ? json(get("/v1/openapi.json")) : api;
+        JsonNode operation = api.get("paths").properties().stream()
+                .filter(path -> response.uri().getPath().matches(path.getKey().replaceAll("\\{\\w+}", "[^/]+")))
+                .findFirst()
+                .orElseThrow()
+                .getValue()
+                .get(response.request().method().toLowerCase(Locale.ROOT));
+        ObjectNode schema = (ObjectNode) operation
+                .get("responses")
+                .get(response.statusCode() == 200 ? "200" : "default")
+                .get("content")
+                .get(response.headers().firstValue("content-type").orElseThrow())
+                .get("schema")
+                .deepCopy();
+        schema.set("components", api.get("components"));
+        assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                        .getSchema(schema)
+                        .validate(json(response)))
+                .isEmpty();
+        return json(response);
+    }
+
+    private Object signed(String call, Object fields, PrivateKey key) {
+        JsonNode prepared = described(post(
+                "/v1/contracts/grants/calls/" + call,
+                Map.of("sender", Town.id(FAMILY).toString(), "call", fields)));
+        Bytes signature =
+                key.sign(Bytes.fromHex(prepared.get("message").asString()).toArray());
+        return Map.of(
+                "body", prepared.get("body"), "signatures", List.of(FAMILY.publicKey() + ":" + signature.toHex()));
+    }
+
+    @Test
+    void aCallIsPreparedSubmittedAndFoundEverywhereAsTheDocumentDescribes() {
+        SqlProjection lists = SqlProjection.embedded(directory);
+        open(Town.node(directory).service(lists));
+        Object give = Map.of(
+                "order",
+                "-9223372036854775808",
+                "to",
+                Town.id(FAMILY).toString(),
+                "amount",
+                "9007199254740993",
+                "purpose",
+                "SPORT",
+                "note",
+                NASTY,
+                "ages",
+                List.of(1));
+        Object transaction = signed("Give", give, FAMILY);
+        JsonNode done = described(post("/v1/transactions", transaction));
+        assertThat(done.at("/receipt/call/value")).isEqualTo(JSON.valueToTree(give));
+        assertThat(json(post("/v1/transactions", transaction))).isEqualTo(done);
+        assertThat(described(post("/v1/contracts/grants/queries/Find", Map.of("order", Long.MIN_VALUE)))
+                        .get("value"))
+                .isEqualTo(JSON.valueToTree(give));
+        await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
+        String filter = "?order=-value.amount&where=value.note:eq:" + URLEncoder.encode(NASTY, StandardCharsets.UTF_8);
+        for (String path : List.of(
+                "transactions",
+                "transactions/" + done.get("id").asString(),
+                "blocks/1",
+                "blocks/" + ledger.head().hash(),
+                "contracts/grants/rows/given" + filter,
+                "contracts/grants/rows/Given" + filter)) {
+            assertThat(described(get("/v1/" + path)).findValue("note").asString())
+                    .isEqualTo(NASTY);
+        }
+        for (String path : List.of(
+                "status",
+                "genesis",
+                "contracts",
+                "blocks",
+                "accounts/" + Town.id(FAMILY),
+                "contracts/governance/rows/governors")) {
+            assertThat(described(get("/v1/" + path)).has("reason")).as(path).isFalse();
+        }
+        assertThat(get("/metrics").body())
+                .contains(
+                        "tallystick_transactions_total 1\n",
+                        "tallystick_projection_lag_blocks 0\n",
+                        "tallystick_sync_seconds_count 1\n",
+                        "tallystick_verification_seconds_bucket{le=\"+Inf\"} 1\n",
+                        "tallystick_validator_signed_total{validator=\"Town hall\"} 1\n");
+    }
+
+    @Test
+    void failuresHaveTheReasonsThatJavaGives() {
+        open();
+        assertThat(outcome(post("/v1/transactions", signed("Withdraw", Map.of("order", 7), FOUNDATION))))
+                .isEqualTo("422 BAD_SIGNATURE");
+        JsonNode reverted = described(post("/v1/transactions", signed("Withdraw", Map.of("order", 7), FAMILY)));
+        assertThat(reverted.toString()).contains("REVERTED", "There is no grant 7.", "NoGrant");
+        assertThat(described(post("/v1/contracts/grants/queries/Find", Map.of("ordre", 1)))
+                        .get("detail")
+                        .asString())
+                .contains("only the fields [order]");
+        assertThat(Stream.of(
+                                "blocks/9",
+                                "blocks/x",
+                                "blocks?limt=1",
+                                "proofs/blocks/9",
+                                "contracts/grants/rows/given",
+                                "contracts/grants/queries/Find",
+                                "streams/events?contract=grants&name=Gone")
+                        .map(path -> outcome(get("/v1/" + path))))
+                .containsExactly(
+                        "404 NOT_FOUND",
+                        "400 MALFORMED",
+                        "400 MALFORMED",
+                        "404 NOT_FINAL_YET",
+                        "501 NO_PROJECTION",
+                        "405 MALFORMED",
+                        "404 NOT_FOUND");
+    }
+
+    @Test
+    void streamsResumeAfterTheLastMessageAndSayWhenTheyCannot() {
+        try (Ledger earlier = Town.node(directory).open()) {
+            Town.call(earlier, Town.grant(0, 1, NASTY));
+        }
+        open();
+        assertThat(outcome(get("/v1/streams/rows?from=1"))).isEqualTo("410 PRUNED");
+        Stream<String> rows = lines(request("/v1/streams/rows?contract=grants"));
+        Town.decide(ledger, Town.grant(1, 1, "one"), Town.grant(2, 1, "two"), new Grants.Withdraw(0));
+        assertThat(rows.filter(line -> line.startsWith("data: "))
+                        .limit(3)
+                        .map(line -> JSON.readTree(line.substring(6)).has("value")))
+                .containsExactly(false, true, true);
+        String position = "0";
+        for (String note : List.of(NASTY, "one", "two")) {
+            try (Stream<String> events =
+                    lines(request("/v1/streams/events?from=0&contract=grants").header("last-event-id", position))) {
+                List<String> first = events.limit(2).toList();
+                position = first.get(0).substring("id: ".length());
+                assertThat(JSON.readTree(first.get(1).substring(6))
+                                .at("/value/note")
+                                .asString())
+                        .isEqualTo(note);
+            }
+        }
+    }
+
+    @Test
+    void thePageIsSmallAndLoadsNothingFromElsewhere() {
+        open();
+        token = null;
+        assertThat(PageFiles.PATHS.stream()
+                        .mapToLong(path -> send(request(path).header("accept-encoding", "gzip"))
+                                .headers()
+                                .firstValueAsLong("content-length")
+                                .orElseThrow())
+                        .sum())
+                .isBetween(10_000L, 150_000L);
+        assertThat(get("/").headers().firstValue("content-security-policy").orElseThrow())
+                .startsWith("default-src 'none'")
+                .doesNotContain("unsafe", "*");
+        assertThat(outcome(get("/HttpGateway.class"))).isEqualTo("404 NOT_FOUND");
+    }
+
+    @Test
+    void aGatewayThatCannotStartOrIsClosedLeavesNothing() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(Town.node(directory)
+                            .service(SqlProjection.embedded(directory))
+                            .service(HttpGateway.listen("127.0.0.1", taken.getLocalPort()))::open)
+                    .hasMessageContaining("cannot listen");
+        }
+        assertThatThrownBy(Town.node(directory).service(HttpGateway.listen("0.0.0.0", 0))::open)
+                .hasMessageContaining("needs TLS");
+        open();
+        try (Stream<String> blocks = lines(request("/v1/streams/blocks"))) {
+            ledger.close();
+        }
+        assertThatThrownBy(() -> raw("")).isInstanceOf(IOException.class);
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().matches(".*(-gateway/.*|/projection)"));
+    }
+
+    @Test
+    void servesTls() throws Exception {
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        new ProcessBuilder(Stream.concat(
+                                Stream.of(keytool),
+                                Stream.of(
+                                        "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -keystore tls.p12 -storepass secret"
+                                                .split(" ")))
+                        .toList())
+                .directory(directory.toFile())
+                .start()
+                .waitFor();
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(KeyStore.getInstance(directory.resolve("tls.p12").toFile(), "secret".toCharArray()));
+        SSLContext client = SSLContext.getInstance("TLS");
+        client.init(null, trust.getTrustManagers(), null);
+        http = HttpClient.newBuilder().sslContext(client).build();
+        assertThatThrownBy(() -> gateway.tls(directory.resolve("tls.p12"), "wrong".toCharArray()))
+                .hasMessageContaining("password");
+        gateway.tls(directory.resolve("tls.p12"), "secret".toCharArray());
+        open();
+        assertThat(gateway.uri()).hasScheme("https");
+        assertThat(outcome(get("/v1/status"))).isEqualTo("200");
+    }
+}

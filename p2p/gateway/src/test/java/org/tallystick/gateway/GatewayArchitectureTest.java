@@ -1,0 +1,5 @@
+package org.tallystick.gateway;
+
+import org.tallystick.testkit.architecture.ArchitectureContract;
+
+class GatewayArchitectureTest extends ArchitectureContract {}

@@ -1,0 +1,5 @@
+package org.tallystick.projection;
+
+import org.tallystick.testkit.architecture.ArchitectureContract;
+
+class ProjectionArchitectureTest extends ArchitectureContract {}
