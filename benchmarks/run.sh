@@ -13,7 +13,7 @@ needs() {
 needs "$java"
 jar=$target/$module.jar
 if [ ! -f "$jar" ] || [ -n "$(find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/src/main "$root"/ledger-core/src/test \
-    "$root"/consensus/src/test -newer "$jar" -print | head -n 1)" ]; then
+    "$root"/*/*/pom.xml "$root"/*/*/src/main "$root"/consensus/src/test -newer "$jar" -print | head -n 1)" ]; then
     needs mvn
     echo "Building the project; the first time this takes a few minutes." >&2
     # The tests have their own command (see README.md); here only the programs are wanted.

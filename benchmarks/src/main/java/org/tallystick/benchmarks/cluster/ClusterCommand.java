@@ -15,11 +15,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Spans;
-import org.tallystick.benchmarks.cluster.control.NodeQueries;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
-import org.tallystick.benchmarks.cluster.node.QueryServer;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.crypto.SignatureProvider;
 import picocli.CommandLine;
@@ -52,7 +50,6 @@ public final class ClusterCommand implements Callable<Integer> {
     private static final int CHECK_FAILED = 1;
     private static final int CANNOT_RUN = 3;
     private static final int DEFAULT_CLIENTS = 50;
-    private static final Duration QUERY_LIMIT = Duration.ofSeconds(15);
 
     @Spec
     private CommandSpec spec;
@@ -138,7 +135,8 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep",
-            description = "After the check, leave the cluster running and say how to talk to it; Ctrl-C stops it.")
+            description =
+                    "Serve a web page and HTTP on node1, for all users of this machine, and leave the cluster running until Ctrl-C.")
     private boolean keep;
 
     @Option(
@@ -233,8 +231,8 @@ public final class ClusterCommand implements Callable<Integer> {
 
     private static int run(ClusterOptions options, Path directory, PrintWriter out, PrintWriter err)
             throws IOException, InterruptedException, ClusterException {
-        ClusterSetup setup =
-                ClusterSetup.openOrCreate(directory, options.engine(), options.nodes(), options.accounts());
+        ClusterSetup setup = ClusterSetup.openOrCreate(
+                directory, options.engine(), options.nodes(), options.accounts(), options.keep());
         ClusterRun run = new ClusterRun(options, setup, err);
         Thread hook = new Thread(run::close, "stop-nodes");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -245,7 +243,7 @@ public final class ClusterCommand implements Callable<Integer> {
             }
             report.lines().forEach(out::println);
             if (options.keep()) {
-                keep(run, directory, out);
+                keep(setup, directory, out);
             }
             return report.verdict().good() ? 0 : CHECK_FAILED;
         } finally {
@@ -262,18 +260,13 @@ public final class ClusterCommand implements Callable<Integer> {
         }
     }
 
-    private static void keep(ClusterRun run, Path directory, PrintWriter out) throws IOException, InterruptedException {
-        try (QueryServer queries = new QueryServer(run.cluster(), QUERY_LIMIT)) {
-            out.println();
-            out.println("The cluster runs until you press Ctrl-C. To ask a node:");
-            out.println("  curl --unix-socket " + queries.file() + " \\\n      http://localhost/node1/health");
-            out.println("Also: " + String.join(" ", NodeQueries.paths().subList(1, 4)));
-            out.println("  " + String.join(" ", NodeQueries.paths().subList(4, 7)));
-            out.println("  and proofs: " + String.join(" ", NodeQueries.paths().subList(7, 9)));
-            out.println("  " + NodeQueries.paths().get(9));
-            out.println("Asset: " + run.asset());
-            out.println("To resume this cluster later: --data " + directory);
-            new CountDownLatch(1).await();
+    private static void keep(ClusterSetup setup, Path directory, PrintWriter out) throws InterruptedException {
+        out.println();
+        out.println("The cluster runs until you press Ctrl-C. To resume it: --data " + directory);
+        if (Files.exists(setup.governorKey(0))) {
+            out.println("To act as a governor, load " + setup.governorKey(0) + " under \"My key\".");
         }
+        out.println("Look at it: " + setup.page());
+        new CountDownLatch(1).await();
     }
 }

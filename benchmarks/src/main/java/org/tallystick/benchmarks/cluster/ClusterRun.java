@@ -79,15 +79,6 @@ final class ClusterRun implements AutoCloseable {
         progress = new Progress(cluster, meter, err, options.terminal());
     }
 
-    /** The asset that is transferred, in hexadecimal. */
-    String asset() {
-        return factory.asset().toHex();
-    }
-
-    Cluster cluster() {
-        return cluster;
-    }
-
     /** Starts the nodes and puts the load on them; returns what came of it. */
     ClusterReport run() throws IOException, InterruptedException, ClusterException {
         progress.start();
@@ -96,6 +87,9 @@ final class ClusterRun implements AutoCloseable {
         cluster.start();
         makeAccounts();
         cluster.awaitRunning(START_LIMIT);
+        if (options.keep()) {
+            progress.say("Look at your ledger: " + setup.page());
+        }
         cluster.awaitSameHead(START_LIMIT);
         openBook();
         fund(began);

@@ -41,14 +41,13 @@ public final class ControlHandler {
 
     private final Ledger ledger;
     private final Path directory;
-    private final NodeQueries queries;
+
     private final FrameBuffer answers = new FrameBuffer(MAX_WAITING);
 
     /** With a directory for {@link SyncProbe}. */
     public ControlHandler(Ledger ledger, Path directory) {
         this.ledger = ledger;
         this.directory = directory;
-        this.queries = new NodeQueries(ledger, this);
     }
 
     /** Answers requests until they end; none waits for the answer to another. */
@@ -105,7 +104,7 @@ public final class ControlHandler {
                 long nanos = ControlCodec.range(frame.payload()).from();
                 yield CompletableFuture.supplyAsync(() -> syncs(nanos));
             }
-            case QUERY -> CompletableFuture.supplyAsync(() -> queries.response(ControlCodec.text(frame.payload())));
+
             case ERROR -> throw new MalformedException("an error is no request");
         };
     }
@@ -158,7 +157,7 @@ public final class ControlHandler {
     }
 
     /** How the node is doing. */
-    NodeReport report() {
+    private NodeReport report() {
         Health health = ledger.health();
         BlockRef head = ledger.head();
         return new NodeReport(
@@ -203,7 +202,7 @@ public final class ControlHandler {
     }
 
     /** What the final check needs of a block, with ids computed from the transactions themselves. */
-    static BlockSummary summary(FinalBlock block) {
+    private static BlockSummary summary(FinalBlock block) {
         List<BlockSummary.Entry> entries = new ArrayList<>();
         for (int i = 0; i < block.receipts().size(); i++) {
             Hash id = TransactionCodec.id(block.block().transactions().get(i).body());
@@ -229,7 +228,7 @@ public final class ControlHandler {
         });
     }
 
-    static long supply(Optional<TokenContract.Asset> asset) {
+    private static long supply(Optional<TokenContract.Asset> asset) {
         return asset.map(TokenContract.Asset::supply).orElse(Amount.ZERO).units();
     }
 

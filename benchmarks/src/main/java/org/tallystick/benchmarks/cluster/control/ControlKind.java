@@ -22,9 +22,7 @@ public enum ControlKind {
     /** The answer to a request that failed, with the reason as text. */
     ERROR(6),
     /** The request names for how long; the answer is a list of times in nanoseconds, see {@link SyncProbe}. */
-    SYNCS(7),
-    /** The request carries the path of a URL; the answer is a whole HTTP response, see {@link NodeQueries}. */
-    QUERY(8);
+    SYNCS(7);
 
     private final int tag;
 

@@ -11,10 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
 import org.tallystick.benchmarks.cluster.control.ControlHandler;
 import org.tallystick.crypto.Identity;
+import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Genesis;
 import org.tallystick.p2p.NettyTransport;
+import org.tallystick.projection.SqlProjection;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
@@ -52,8 +55,13 @@ public final class ClusterNode {
                 .map(port -> new InetSocketAddress(loopback, port))
                 .toList();
         Genesis genesis = GenesisFile.load(arguments.genesis());
-        return Ledger.builder()
-                .genesis(genesis)
+        LedgerBuilder builder = Ledger.builder();
+        if (arguments.httpPort() > 0) {
+            builder.service(SqlProjection.embedded(arguments.directory()))
+                    .service(HttpGateway.listen("127.0.0.1", arguments.httpPort())
+                            .publicScope(""));
+        }
+        return builder.genesis(genesis)
                 .identity(Identity.openOrCreate(arguments.keyFile(), passphrase))
                 .storage(RocksDbStorage.at(arguments.store()))
                 .transport(NettyTransport.listen(new InetSocketAddress(loopback, arguments.p2pPort()))

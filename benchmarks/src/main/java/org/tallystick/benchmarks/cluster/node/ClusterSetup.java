@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,10 +19,16 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
 
@@ -41,6 +48,7 @@ public final class ClusterSetup {
     private final char[] passphrase;
     private final byte[] accountSecret;
     private final int accounts;
+    private int httpPort; // of the first node; 0 for none
 
     private ClusterSetup(Path directory, Properties secrets) {
         this.directory = directory;
@@ -53,7 +61,19 @@ public final class ClusterSetup {
     }
 
     /** Opens the cluster in a directory, or makes one there when the directory is missing or empty. */
-    public static ClusterSetup openOrCreate(Path directory, ClusterEngine engine, int nodes, int accounts)
+    public static ClusterSetup openOrCreate(
+            Path directory, ClusterEngine engine, int nodes, int accounts, boolean withPage)
+            throws IOException, ClusterException {
+        ClusterSetup setup = find(directory, engine, nodes, accounts, withPage);
+        if (withPage) {
+            setup.httpPort = FreePorts.isFree(8640)
+                    ? 8640
+                    : FreePorts.find(1, setup.ports, new SecureRandom()).get(0);
+        }
+        return setup;
+    }
+
+    private static ClusterSetup find(Path directory, ClusterEngine engine, int nodes, int accounts, boolean governed)
             throws IOException, ClusterException {
         Path settings = directory.resolve(SETTINGS);
         if (Files.exists(settings)) {
@@ -67,10 +87,11 @@ public final class ClusterSetup {
                 }
             }
         }
-        return create(directory, settings, engine, nodes, accounts);
+        return create(directory, settings, engine, nodes, accounts, governed);
     }
 
-    private static ClusterSetup create(Path directory, Path settings, ClusterEngine engine, int nodes, int accounts)
+    private static ClusterSetup create(
+            Path directory, Path settings, ClusterEngine engine, int nodes, int accounts, boolean governed)
             throws IOException {
         Files.createDirectories(directory);
         SecureRandom random = new SecureRandom();
@@ -81,12 +102,12 @@ public final class ClusterSetup {
         values.setProperty("ports", join(FreePorts.find(nodes, List.of(), random)));
         ClusterSetup setup = new ClusterSetup(directory, values);
         NativeLibrary.unpack(setup.libraries());
-        setup.makeGenesis(engine);
+        setup.makeGenesis(engine, governed && engine == ClusterEngine.BFT);
         write(settings, values);
         return setup;
     }
 
-    private void makeGenesis(ClusterEngine engine) throws IOException {
+    private void makeGenesis(ClusterEngine engine, boolean governed) throws IOException {
         Genesis.Builder genesis = Genesis.builder("tallystick-cluster", engine.id(), Instant.now())
                 .parameters(engine.adjust(parameters()))
                 .contract(TokenContract.ID, TokenContract.VERSION);
@@ -97,7 +118,33 @@ public final class ClusterSetup {
             genesis.validator(new Validator(
                     "node" + (i + 1), identity.validatorKey().orElseThrow().publicKey(), identity.nodeId()));
         }
+        if (governed) {
+            genesis.governance(governors()).contract(AccessContract.ID, AccessContract.VERSION);
+        }
         GenesisFile.save(genesis(), genesis.build());
+    }
+
+    /** Three, of which two decide, with keys that a browser can load. */
+    private Governance governors() throws IOException {
+        List<Governor> governors = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            PrivateKey key = PrivateKey.generate(new SecureRandom());
+            createForOwner(governorKey(i));
+            Files.writeString(governorKey(i), key.toPem(SecretAccess.granted()));
+            governors.add(new Governor("Governor " + (i + 1), AccountCodec.idOf(key.publicKey()), key.publicKey()));
+        }
+        governors.sort(Comparator.comparing(Governor::account));
+        return new Governance(governors, 2, 2);
+    }
+
+    /** The key file of a governor, from 0; only a cluster that was made with a page has them. */
+    public Path governorKey(int index) {
+        return directory.resolve("governor" + (index + 1) + ".pem");
+    }
+
+    /** The address of the page. */
+    public String page() {
+        return "http://127.0.0.1:" + httpPort;
     }
 
     /** The usual settings, but with a lower cap on view timeouts, as all nodes stand on one machine. */
@@ -154,7 +201,8 @@ public final class ClusterSetup {
     public NodeArguments node(int index, SignatureProvider crypto) {
         List<Integer> peers = new ArrayList<>(ports);
         int own = peers.remove(index);
-        return new NodeArguments(directory.resolve("node" + (index + 1)), genesis(), own, crypto, peers);
+        return new NodeArguments(
+                directory.resolve("node" + (index + 1)), genesis(), own, index == 0 ? httpPort : 0, crypto, peers);
     }
 
     /** Opens the key files. */
@@ -182,7 +230,7 @@ public final class ClusterSetup {
         return String.join(",", numbers.stream().map(Object::toString).toList());
     }
 
-    private static void write(Path file, Properties values) throws IOException {
+    private static void createForOwner(Path file) throws IOException {
         FileSystem system = file.getFileSystem();
         if (!Files.exists(file)) {
             if (system.supportedFileAttributeViews().contains("posix")) {
@@ -193,6 +241,10 @@ public final class ClusterSetup {
                 Files.createFile(file);
             }
         }
+    }
+
+    private static void write(Path file, Properties values) throws IOException {
+        createForOwner(file);
         try (var out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
             values.store(out, "A cluster on one machine. This opens its keys.");
         }

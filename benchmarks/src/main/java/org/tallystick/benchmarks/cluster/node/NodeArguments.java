@@ -16,29 +16,34 @@ import org.tallystick.crypto.SignatureProvider;
  * @param peerPorts where the other nodes listen
  */
 public record NodeArguments(
-        Path directory, Path genesis, int p2pPort, SignatureProvider crypto, List<Integer> peerPorts) {
+        Path directory, Path genesis, int p2pPort, int httpPort, SignatureProvider crypto, List<Integer> peerPorts) {
     /** As words of a command line. */
     List<String> toWords() {
-        List<String> words = new ArrayList<>(
-                List.of(directory.toString(), genesis.toString(), Integer.toString(p2pPort), crypto.name()));
+        List<String> words = new ArrayList<>(List.of(
+                directory.toString(),
+                genesis.toString(),
+                Integer.toString(p2pPort),
+                crypto.name(),
+                Integer.toString(httpPort)));
         peerPorts.forEach(port -> words.add(Integer.toString(port)));
         return words;
     }
 
     /** The inverse of {@link #toWords}. */
     static NodeArguments parse(String[] words) {
-        if (words.length < 4) {
+        if (words.length < 5) {
             throw new IllegalArgumentException(
-                    "this program is started by cluster.sh: directory, genesis, port, signature provider, peers' ports");
+                    "this program is started by cluster.sh: directory, genesis, port, signature provider, HTTP port or 0, peers' ports");
         }
         List<Integer> peers = new ArrayList<>();
-        for (int i = 4; i < words.length; i++) {
+        for (int i = 5; i < words.length; i++) {
             peers.add(Integer.valueOf(words[i]));
         }
         return new NodeArguments(
                 Path.of(words[0]),
                 Path.of(words[1]),
                 Integer.parseInt(words[2]),
+                Integer.parseInt(words[4]),
                 SignatureProvider.valueOf(words[3]),
                 peers);
     }

@@ -1,0 +1,8 @@
+#!/bin/sh
+# What HTTP, a projection and attacks cost: sh benchmarks/gateway.sh [http] [sql] [attacks]
+# Whether rows survive 30 kills: sh benchmarks/gateway.sh kills. Both sql and kills need PostgreSQL's programs.
+set -eu
+module=benchmarks
+. "$(dirname "$0")/run.sh"
+exec "$java" -Xms2g -Xmx2g -XX:+UseParallelGC --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
+    -cp "$classpath" org.tallystick.benchmarks.gateway.GatewayBench "$@"

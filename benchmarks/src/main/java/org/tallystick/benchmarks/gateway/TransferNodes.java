@@ -1,0 +1,179 @@
+package org.tallystick.benchmarks.gateway;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerService;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.JsonText;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Transaction;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.projection.Grants;
+import org.tallystick.schema.ValueJson;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+
+/** Validators in this process, on RocksDB and real sockets, and 200 clients that send transfers to the first. */
+final class TransferNodes implements AutoCloseable {
+    static final int CLIENTS = 200;
+
+    final AtomicLong finals = new AtomicLong();
+    final Ledger first;
+
+    private final List<Ledger> nodes = new ArrayList<>();
+    private final List<Signer> keys = IntStream.range(0, CLIENTS)
+            .mapToObj(i -> SignatureProvider.AUTO.signer(key(i)))
+            .toList();
+    private final List<AccountId> payees = IntStream.range(0, 1_000)
+            .mapToObj(i -> AccountCodec.idOf(key(i).publicKey()))
+            .toList();
+    private final Hash asset = TokenContract.assetId(payees.get(0), "LOAD");
+
+    TransferNodes(Path directory, int count, LedgerService... services) {
+        List<Identity> identities = IntStream.range(0, count)
+                .mapToObj(i -> Identity.of(key(-1 - i), Optional.of(key(-100 - i))))
+                .toList();
+        Genesis.Builder genesis = Genesis.builder("gateway", BftEngine.NAME, Instant.EPOCH)
+                .contract(TokenContract.ID, 1)
+                .contract(new Grants().ref());
+        identities.forEach(one -> genesis.validator(one.validator(one.nodeId().shortHex())));
+        List<InetSocketAddress> peers = new ArrayList<>();
+        for (Identity identity : identities) {
+            LedgerBuilder node = Ledger.builder()
+                    .genesis(genesis.build())
+                    .identity(identity)
+                    .contract(new Grants())
+                    .engine(new BftEngine())
+                    .storage(RocksDbStorage.at(directory.resolve("node" + nodes.size())))
+                    .transport(NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(peers)));
+            Stream.of(services).filter(service -> nodes.isEmpty()).forEach(node::service);
+            Ledger ledger = node.open();
+            nodes.add(ledger);
+            peers.add(new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(),
+                    Integer.parseInt(ledger.listenAddress().split(":")[1])));
+        }
+        first = nodes.get(0);
+        first.ready().join();
+        payees.stream()
+                .limit(CLIENTS)
+                .map(to -> first.account(keys.get(0)).call(new TokenContract.Issue("LOAD", to, Amount.of(1_000_000))))
+                .toList()
+                .forEach(call -> call.join().resultOrThrow());
+    }
+
+    static PrivateKey key(int number) {
+        return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8("key " + number)).toArray());
+    }
+
+    private TokenContract.Transfer transfer() {
+        return new TokenContract.Transfer(
+                asset, payees.get(ThreadLocalRandom.current().nextInt(payees.size())), Amount.of(1));
+    }
+
+    /** Clients in this process, until the result is closed; at most at a rate a second. */
+    AutoCloseable embedded(int rate) {
+        AtomicBoolean on = new AtomicBoolean(true);
+        AtomicLong due = new AtomicLong(System.nanoTime());
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        Executor paced = task -> {
+            long early = due.addAndGet(1_000_000_000L / rate) - System.nanoTime();
+            if (early > 0) {
+                timer.schedule(task, early, TimeUnit.NANOSECONDS);
+            } else {
+                task.run();
+            }
+        };
+        List<CompletableFuture<Void>> loops =
+                keys.stream().map(key -> loop(first.account(key), on, paced)).toList();
+        return () -> {
+            on.set(false);
+            loops.forEach(CompletableFuture::join);
+            timer.shutdown();
+        };
+    }
+
+    private CompletableFuture<Void> loop(AccountClient client, AtomicBoolean on, Executor paced) {
+        return client.call(transfer())
+                .thenComposeAsync(
+                        result -> {
+                            result.resultOrThrow();
+                            finals.incrementAndGet();
+                            return on.get() ? loop(client, on, paced) : CompletableFuture.completedFuture(null);
+                        },
+                        paced);
+    }
+
+    /** The same clients, each with a connection to the gateway. */
+    AutoCloseable overHttp(URI gateway) {
+        String token = ReaderStatement.sign(
+                        first.chainId(), gateway, payees.get(0), first.now().plusSeconds(500), keys.get(0))
+                .token();
+        ContractRecords records = first.records(TokenContract.ID).orElseThrow();
+        return RawHttp.clients(CLIENTS, (index, on) -> {
+            try (RawHttp http = new RawHttp(gateway, 1)) {
+                for (long sequence =
+                                first.nextSequence(payees.get(index), 1_000).join();
+                        on.getAsBoolean();
+                        sequence++) {
+                    Transaction body = Transaction.builder(first.chainId(), payees.get(index))
+                            .place(1_000, sequence)
+                            .validUntil(first.now().plusSeconds(60))
+                            .call(TokenContract.ID, records.encode(transfer()))
+                            .build();
+                    Object signature = ValueJson.scalar(TransactionCodec.sign(body, List.of(keys.get(index)))
+                            .witnesses()
+                            .get(0));
+                    String json = JsonText.compact(Map.of(
+                            "body", TransactionCodec.encodeBody(body).toHex(), "signatures", List.of(signature)));
+                    String answer;
+                    do {
+                        answer = http.ask("POST /v1/transactions", "Authorization: Bearer " + token, json);
+                    } while (answer.contains("\"BUSY\""));
+                    if (!answer.contains("SUCCEEDED")) {
+                        throw new IllegalStateException(answer);
+                    }
+                    finals.incrementAndGet();
+                }
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(Ledger::close);
+    }
+}
