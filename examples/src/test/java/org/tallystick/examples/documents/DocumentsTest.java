@@ -22,6 +22,8 @@ class DocumentsTest {
     private static final List<String> DOCUMENTS_FOR_USERS = List.of(
             "../../README.md",
             "quickstart.md",
+            "look.md",
+            "sql.md",
             "writing-a-contract.md",
             "accounts.md",
             "roles.md",

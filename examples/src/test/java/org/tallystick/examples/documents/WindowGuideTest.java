@@ -1,0 +1,61 @@
+package org.tallystick.examples.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.Genesis;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.testkit.node.NoTransport;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/** The code of look.md and sql.md. */
+class WindowGuideTest {
+    @Test
+    void twoCallsOfTheBuilderGiveAPageAndLists(@TempDir Path directory) throws Exception {
+        Identity identity = Identity.of(
+                PrivateKey.generate(new SecureRandom()), Optional.of(PrivateKey.generate(new SecureRandom())));
+        int port = 0;
+        try (Ledger ledger = Ledger.builder()
+                        .genesis(Genesis.builder("guide", BftEngine.NAME, Instant.EPOCH)
+                                .validator(identity.validator("first"))
+                                .build())
+                        .identity(identity)
+                        .storage(new InMemoryStorage())
+                        .transport(new NoTransport())
+                        .engine(new BftEngine())
+                        .service(SqlProjection.embedded(directory))
+                        .service(HttpGateway.listen("127.0.0.1", port).publicScope(""))
+                        .open();
+                InputStream status = ledger.service(HttpGateway.class)
+                        .orElseThrow()
+                        .uri()
+                        .resolve("/v1/status")
+                        .toURL()
+                        .openStream()) {
+            assertThat(status).asString(StandardCharsets.UTF_8).contains("projectionLag");
+        }
+    }
+
+    static LedgerBuilder inEarnest(DataSource dataSource, char[] password) {
+        return Ledger.builder()
+                .service(SqlProjection.into(dataSource))
+                .service(HttpGateway.listen("0.0.0.0", 8443)
+                        .tls(Path.of("gateway.p12"), password)
+                        .address(URI.create("https://ledger.example.org:8443")));
+    }
+}
