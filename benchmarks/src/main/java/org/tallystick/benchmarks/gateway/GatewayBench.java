@@ -1,10 +1,14 @@
 package org.tallystick.benchmarks.gateway;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.api.Projection;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
@@ -22,6 +26,7 @@ public final class GatewayBench {
     private final TransferNodes nodes;
     private final URI gateway;
     private double before;
+    private String profile;
 
     private GatewayBench(TransferNodes nodes, URI gateway) {
         this.nodes = nodes;
@@ -42,17 +47,27 @@ public final class GatewayBench {
         try (TemporaryDirectory directory = new TemporaryDirectory();
                 TransferNodes nodes = new TransferNodes(directory.path(), 4, gateway)) {
             GatewayBench bench = new GatewayBench(nodes, gateway.uri());
-            System.out.println("Four validators and 200 clients in one process; warming up for a minute.");
-            bench.measure(nodes.overHttp(gateway.uri()), 30);
-            bench.before = bench.measure(nodes.embedded(UNPACED), 20);
+            System.out.println("Four validators and 200 clients in one process; warming up for five minutes.");
+            // With all that is measured later: each path that is new to the JIT makes it compile the sockets' code
+            // again.
+            for (Callable<AutoCloseable> attack : bench.attacks(100).values()) {
+                try (AutoCloseable on = attack.call()) {
+                    TimeUnit.SECONDS.sleep(3);
+                }
+            }
+            bench.measure(nodes.overHttp(gateway.uri()), 130);
+            bench.before = bench.measure(nodes.embedded(UNPACED), 130);
             for (int turn = 0; turn < 3 && parts.contains("http"); turn++) {
                 bench.compare("over HTTP", bench.measure(nodes.overHttp(gateway.uri()), 1));
             }
+
+            if (parts.contains("attacks")) {
+                for (var attack : bench.attacks(0).entrySet()) {
+                    bench.beside(attack.getKey(), attack.getValue().call(), 7);
+                }
+            }
             if (parts.contains("sql")) {
                 bench.sql();
-            }
-            if (parts.contains("attacks")) {
-                bench.attacks();
             }
         }
     }
@@ -61,22 +76,41 @@ public final class GatewayBench {
         try (load) {
             TimeUnit.SECONDS.sleep(settleSeconds);
             long count = nodes.finals.get();
+            long services = serviceNanos();
+            long compiling = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
             long began = System.nanoTime();
             TimeUnit.SECONDS.sleep(WINDOW_SECONDS);
+            profile = String.format(
+                    Locale.ROOT,
+                    "(of a core: services %.0f %%, JIT busy %.0f %%)",
+                    (serviceNanos() - services) / 1e7 / WINDOW_SECONDS,
+                    (ManagementFactory.getCompilationMXBean().getTotalCompilationTime() - compiling)
+                            / 10.0
+                            / WINDOW_SECONDS);
             return (nodes.finals.get() - count) * 1e9 / (System.nanoTime() - began);
         }
     }
 
+    @SuppressWarnings("deprecation") // Java 17 has no threadId
+    private static long serviceNanos() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().matches(".*(gateway|projection|contract-queries).*"))
+                .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
+                .sum();
+    }
+
     private void compare(String what, double with) throws Exception {
+        String during = profile;
         double after = measure(nodes.embedded(UNPACED), 1);
         System.out.printf(
                 Locale.ROOT,
-                "%-34s %6.0f/s between %6.0f and %6.0f: %.2f%n",
+                "%-34s %6.0f/s between %6.0f and %6.0f: %.2f %s%n",
                 what,
                 with,
                 before,
                 after,
-                2 * with / (before + after));
+                2 * with / (before + after),
+                during);
         before = after;
     }
 
@@ -124,7 +158,8 @@ public final class GatewayBench {
     }
 
     /** Each from an address of its own, measured once it has used up the five seconds of work that a client can save. */
-    private void attacks() throws Exception {
+    private Map<String, Callable<AutoCloseable>> attacks(int from) {
+        Map<String, Callable<AutoCloseable>> all = new LinkedHashMap<>();
         String none = "X: x";
         String foreign = ReaderStatement.sign(
                         nodes.first.chainId(),
@@ -135,27 +170,26 @@ public final class GatewayBench {
                 .token();
         List<String> headers =
                 List.of("Origin: https://evil.example", "Host: evil.example", "Authorization: Bearer " + foreign);
-        beside(
+        all.put(
                 "foreign origin, host, statement",
-                flood(2, (http, i) -> http.ask("GET /v1/status", headers.get(i % 3), "")),
-                6);
-        beside("nested JSON", flood(3, (http, i) -> http.ask("POST /v1/transactions", none, "[".repeat(100_000))), 6);
-        beside(
+                () -> flood(from + 2, (http, i) -> http.ask("GET /v1/status", headers.get(i % 3), "")));
+        all.put(
+                "nested JSON",
+                () -> flood(from + 3, (http, i) -> http.ask("POST /v1/transactions", none, "[".repeat(100_000))));
+        all.put(
                 "endless queries",
-                flood(4, (http, i) -> http.ask("POST /v1/contracts/grants/queries/Endless", none, "{}")),
-                6);
-        beside(
+                () -> flood(from + 4, (http, i) -> http.ask("POST /v1/contracts/grants/queries/Endless", none, "{}")));
+        all.put(
                 "requests byte by byte",
-                flood(5, (http, i) -> {
+                () -> flood(from + 5, (http, i) -> {
                     http.write("G");
                     TimeUnit.MILLISECONDS.sleep(20);
-                }),
-                1);
-        beside(
+                }));
+        all.put(
                 "100 streams that are never read",
-                hold(6, 100, (http, i) -> http.send("GET /v1/streams/events?from=1", none, "")),
-                1);
-        beside("5,000 idle connections", hold(7, 5_000, (http, i) -> {}), 1);
+                () -> hold(from + 6, 100, (http, i) -> http.send("GET /v1/streams/events?from=1", none, "")));
+        all.put("5,000 idle connections", () -> hold(from + 7, 5_000, (http, i) -> {}));
+        return all;
     }
 
     private interface Misuse {

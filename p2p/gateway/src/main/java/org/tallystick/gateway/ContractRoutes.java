@@ -2,6 +2,7 @@ package org.tallystick.gateway;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,7 @@ final class ContractRoutes {
     private final Ledger ledger;
     private final DocumentMaker maker;
     private final Duration patience;
+    private final Map<SchemaDecoder, Object> printed = new HashMap<>(); // only on the thread of blocks
     private final Map<String, Future<?>> last = new HashMap<>(); // by kind of query; only on their thread
 
     ContractRoutes(Ledger ledger, Duration patience) {
@@ -80,11 +82,16 @@ final class ContractRoutes {
     }
 
     private SchemaList schemas() throws MalformedException {
-        List<Object> all = new ArrayList<>();
-        for (SchemaDecoder decoder : ledger.state().schemas().values()) {
-            all.add(JsonText.valueOf(JsonText.parse(decoder.schema().toJson())));
+        Collection<SchemaDecoder> inForce = ledger.state().schemas().values();
+        printed.keySet().retainAll(inForce);
+        for (SchemaDecoder decoder : inForce) {
+            if (!printed.containsKey(decoder)) {
+                printed.put(
+                        decoder,
+                        JsonText.valueOf(JsonText.parse(decoder.schema().toJson())));
+            }
         }
-        return new SchemaList(all);
+        return new SchemaList(inForce.stream().map(printed::get).toList());
     }
 
     /** Java cannot stop a contract's code that reads no state, so a kind of query that has not returned is not begun again. */
