@@ -18,6 +18,16 @@
       <distribution>repo</distribution>
     </license>
   </licenses>
+  <url>https://tallystick.example</url>
+  <scm>
+    <url>https://tallystick.example/source</url>
+    <connection>scm:git:https://tallystick.example/source.git</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>The Tallystick authors</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>ledger-core</module>
@@ -28,6 +38,8 @@
     <module>consensus</module>
     <module>storage/projection</module>
     <module>p2p/gateway</module>
+    <module>ledger-core/node</module>
+    <module>ledger-core/spring-boot-starter</module>
     <module>benchmarks</module>
     <module>examples</module>
   </modules>
@@ -37,6 +49,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <maven.deploy.skip>false</maven.deploy.skip>
 
     <!-- Add JVM flags for the tests on the command line with -Dtest.jvm.args="..." -->
     <test.jvm.args />
@@ -70,6 +84,10 @@
     <newest.protobuf.version>4.36.2</newest.protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <asm.version>9.9.1</asm.version>
+    <micrometer.version>1.15.12</micrometer.version>
+    <spring.version>6.2.19</spring.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <newest.spring-boot.version>4.2.0</newest.spring-boot.version>
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- The oldest versions that an application may bring instead; HostEnvironment names them, HostEnvironmentTest uses them. -->
@@ -152,6 +170,16 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -620,6 +648,111 @@
       <properties>
         <lint>-Xlint:all,-processing,-serial,-try,-this-escape</lint>
       </properties>
+    </profile>
+    <profile>
+      <!-- Makes the bundle for Maven Central; see ledger-core/docs/compatibility.md. -->
+      <id>release</id>
+      <modules>
+        <module>ledger-core/bundle</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                  <doclint>all,-missing</doclint>
+                  <failOnWarnings>true</failOnWarnings>
+                  <notimestamp>true</notimestamp>
+                  <quiet>true</quiet>
+                  <locale>en</locale>
+                  <legacyMode>true</legacyMode>
+                  <excludePackageNames>*.internal:*.internal.*:*.cli:*.wire</excludePackageNames>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <outputFormat>json</outputFormat>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>api-check</id>
+      <activation>
+        <property>
+          <name>last.release</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>0.26.1</version>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                  <oldVersion>
+                    <dependency>
+                      <groupId>${project.groupId}</groupId>
+                      <artifactId>${project.artifactId}</artifactId>
+                      <version>${last.release}</version>
+                    </dependency>
+                  </oldVersion>
+                  <parameter>
+                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                    <excludes>
+                      <exclude>org.tallystick.internal</exclude>
+                      <exclude>org.tallystick.node.cli</exclude>
+                    </excludes>
+                  </parameter>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

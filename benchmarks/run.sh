@@ -1,7 +1,7 @@
 # For the scripts that run a program: finds Java, and builds the project if it has changed.
 # The caller sets module; this gives root, target, java and classpath.
 # shellcheck shell=sh
-root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
+case $module in */*) ;; *) root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd) ;; esac # a nested module sets root
 target=$root/$module/target
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 needs() {
@@ -11,7 +11,7 @@ needs() {
     }
 }
 needs "$java"
-jar=$target/$module.jar
+jar=$target/${module##*/}.jar
 if [ ! -f "$jar" ] || [ -n "$(find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/src/main "$root"/ledger-core/src/test \
     "$root"/*/*/pom.xml "$root"/*/*/src/main "$root"/consensus/src/test -newer "$jar" -print | head -n 1)" ]; then
     needs mvn

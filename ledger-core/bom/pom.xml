@@ -18,6 +18,16 @@
       <distribution>repo</distribution>
     </license>
   </licenses>
+  <url>https://tallystick.example</url>
+  <scm>
+    <url>https://tallystick.example/source</url>
+    <connection>scm:git:https://tallystick.example/source.git</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>The Tallystick authors</name>
+    </developer>
+  </developers>
 
   <properties>
     <!-- The same as in the project's root pom.xml, which a test compares. -->
@@ -69,6 +79,16 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -71,6 +71,7 @@ public record Preview(
         List<String> lines = new ArrayList<>(sentences);
         effects().forEach(effect -> lines.add("  " + effect));
         validators.ifPresent(preview -> preview.warnings().forEach(warning -> lines.add("! " + warning.message())));
+        lines.replaceAll(line -> line.replace('\n', ' ')); // a proposer's text must not pass for lines of the preview
         return String.join("\n", lines);
     }
 }

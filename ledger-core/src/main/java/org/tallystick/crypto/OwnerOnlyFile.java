@@ -15,7 +15,7 @@ import java.util.Set;
 import org.tallystick.files.DurableFile;
 
 /** Files that only their owner may read or write, where the file system knows such a thing (POSIX). */
-final class OwnerOnlyFile {
+public final class OwnerOnlyFile {
     private static final Set<PosixFilePermission> OWNER =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
@@ -26,7 +26,7 @@ final class OwnerOnlyFile {
      *
      * @throws FileAlreadyExistsException when there is one, which stays as it is
      */
-    static void create(Path file, byte[] content, SecureRandom random) throws IOException {
+    public static void create(Path file, byte[] content, SecureRandom random) throws IOException {
         if (Files.exists(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }

@@ -1,0 +1,87 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>org.tallystick</groupId>
+    <artifactId>tallystick-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>tallystick-bundle</artifactId>
+  <packaging>pom</packaging>
+  <name>Tallystick: bundle</name>
+  <description>Collects the published artifacts in one file for Maven Central.</description>
+
+  <properties>
+    <module.name>org.tallystick.bundle</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-spring-boot-starter</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target xmlns:if="ant:if">
+                <macrodef name="collect">
+                  <attribute name="from" />
+                  <attribute name="as" />
+                  <sequential>
+                    <copy todir="target/all/org/tallystick/tallystick-@{as}/${project.version}">
+                      <fileset dir="../../@{from}" includes="pom.xml target/*.jar target/bom.json" />
+                      <firstmatchmapper>
+                        <regexpmapper from="pom.xml" to="tallystick-@{as}-${project.version}.pom" />
+                        <regexpmapper from="bom.json" to="tallystick-@{as}-${project.version}-cyclonedx.json" />
+                        <regexpmapper from="((-sources|-javadoc|-tests)?\.jar)" to="tallystick-@{as}-${project.version}\1" />
+                      </firstmatchmapper>
+                    </copy>
+                  </sequential>
+                </macrodef>
+                <delete dir="target/all" />
+                <collect from="." as="parent" />
+                <collect from="ledger-core" as="ledger-core" />
+                <collect from="ledger-core/bom" as="bom" />
+                <collect from="ledger-core/testkit" as="testkit" />
+                <collect from="ledger-core/node" as="node" />
+                <collect from="ledger-core/spring-boot-starter" as="spring-boot-starter" />
+                <collect from="storage" as="storage" />
+                <collect from="storage/projection" as="projection" />
+                <collect from="p2p" as="p2p" />
+                <collect from="p2p/gateway" as="gateway" />
+                <collect from="consensus" as="consensus" />
+                <fileset id="artifacts" dir="target/all" includes="**/*.pom **/*.jar **/*.json" />
+                <checksum algorithm="MD5" fileext=".md5"><fileset refid="artifacts" /></checksum>
+                <checksum algorithm="SHA-1" fileext=".sha1"><fileset refid="artifacts" /></checksum>
+                <apply executable="gpg" failonerror="true" if:set="signing.key">
+                  <arg line="--batch --armor --local-user ${signing.key} --detach-sign" />
+                  <fileset refid="artifacts" />
+                </apply>
+                <exec executable="${java.home}/bin/jar" failonerror="true">
+                  <arg line="--create --no-manifest --date ${project.build.outputTimestamp} --file target/tallystick-bundle.zip -C target/all org" />
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

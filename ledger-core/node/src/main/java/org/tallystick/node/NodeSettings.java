@@ -1,0 +1,265 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.Retention;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.consensus.poa.PoaEngine;
+import org.tallystick.consensus.pow.PowEngine;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.JdkProvider;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.OwnerOnlyFile;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.PublicKey;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.ValueJson;
+import org.tallystick.spi.runtime.SystemRuntime;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+
+/**
+ * Makes the parts of a node from its settings. Methods read files, and throw {@link SettingException} for a wrong value.
+ *
+ * @param prefix stands before the name of a setting in messages
+ * @param given the values that differ from the presets
+ */
+public record NodeSettings(String prefix, Map<Setting, String> given) {
+    /** The name of the key in an account's key file. */
+    public static final String ACCOUNT_KEY = "account";
+
+    /** Copies the values. */
+    public NodeSettings {
+        given = Map.copyOf(given);
+    }
+
+    /** The value, or the preset. */
+    public String text(Setting setting) {
+        return given.getOrDefault(setting, setting.preset()).strip();
+    }
+
+    /** A value that is true or false. */
+    public boolean flag(Setting setting) {
+        return (Boolean) read(setting, text -> ValueJson.parse(FieldType.Basic.BOOLEAN, text));
+    }
+
+    /** A value that is a path. */
+    public Path path(Setting setting) {
+        return setting == Setting.DIRECTORY
+                ? Path.of(text(setting)).toAbsolutePath().normalize()
+                : file(text(setting));
+    }
+
+    /** A file in the node's directory. */
+    public Path file(String name) {
+        return path(Setting.DIRECTORY).resolve(name);
+    }
+
+    /** The first line of the file that a setting names. */
+    public char[] secret(Setting setting) {
+        try {
+            return Files.readString(path(setting))
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .toCharArray();
+        } catch (IOException e) {
+            throw wrong(setting, path(setting) + " cannot be read");
+        }
+    }
+
+    /** The failure for a value that cannot be used. */
+    public SettingException wrong(Setting setting, String why) {
+        return new SettingException("change " + prefix + setting.key() + ": " + why);
+    }
+
+    private <T> T read(Setting setting, Function<String, T> reader) {
+        try {
+            return reader.apply(text(setting));
+        } catch (IllegalArgumentException e) {
+            throw wrong(
+                    setting, e instanceof NumberFormatException ? text(setting) + " is not a number" : e.getMessage());
+        }
+    }
+
+    private <T> List<T> each(Setting setting, Function<String, T> reader) {
+        return read(
+                setting,
+                text -> Stream.of(text.split("[,\\s]+"))
+                        .filter(item -> !item.isEmpty())
+                        .map(reader)
+                        .toList());
+    }
+
+    private static InetSocketAddress address(String text) {
+        Matcher parts = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})").matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("expected HOST:PORT, not \"" + text + "\"");
+        }
+        return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
+    }
+
+    /** The genesis. */
+    public Genesis genesis() {
+        if (!Files.exists(path(Setting.GENESIS))) {
+            throw wrong(
+                    Setting.GENESIS,
+                    "there is no " + path(Setting.GENESIS) + "; join a ledger, or set " + prefix
+                            + "development=true for one of your own");
+        }
+        return GenesisFile.load(path(Setting.GENESIS));
+    }
+
+    /** The node's keys, which must exist. */
+    public Identity identity() {
+        if (!Files.exists(path(Setting.KEYS))) {
+            throw wrong(Setting.KEYS, "there is no " + path(Setting.KEYS) + "; tallystick init makes it");
+        }
+        return Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
+    }
+
+    /** The key of the organisation's account. */
+    public PrivateKey account() {
+        return KeyFile.open(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
+    }
+
+    /** The store, not yet opened. */
+    public RocksDbStorage storage() {
+        return RocksDbStorage.at(file("store"));
+    }
+
+    /** Makes the directory, a random passphrase and the keys of node and account, as far as they are missing. */
+    public Identity createKeys() {
+        try {
+            Files.createDirectories(path(Setting.DIRECTORY));
+            if (!Files.exists(path(Setting.PASSPHRASE_FILE)) && !Files.exists(path(Setting.KEYS))) {
+                byte[] random = new byte[24];
+                JdkProvider.random().nextBytes(random);
+                OwnerOnlyFile.create(
+                        path(Setting.PASSPHRASE_FILE), Base64.getUrlEncoder().encode(random), JdkProvider.random());
+            }
+        } catch (IOException e) {
+            throw wrong(Setting.DIRECTORY, e.getMessage() + " cannot be written");
+        }
+        Identity identity = Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
+        KeyFile.openOrCreate(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
+        return identity;
+    }
+
+    /** Begins a genesis with the engine bft, the built-in contracts, and the lowest version of each other contract. */
+    public static Genesis.Builder founding(String network, List<Contract<?>> contracts) {
+        Genesis.Builder genesis = Genesis.builder(network, BftEngine.NAME, SystemRuntime.CLOCK.instant());
+        Stream.of(TokenContract.ID, AccessContract.ID, AccountsContract.ID).forEach(id -> genesis.contract(id, 1));
+        Set<ContractId> seen = new HashSet<>();
+        contracts.stream()
+                .sorted(Comparator.comparingInt(Contract::version))
+                .filter(one -> seen.add(one.id()))
+                .forEach(one -> genesis.contract(one.ref()));
+        return genesis;
+    }
+
+    /** The genesis of a ledger with one validator and one governor. */
+    public static Genesis alone(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
+        return founding("development", contracts)
+                .validator(identity.validator("developer"))
+                .governance(
+                        new Governance(List.of(new Governor("developer", AccountCodec.idOf(governor), governor)), 1, 1))
+                .build();
+    }
+
+    /** The transport, not yet opened. */
+    public NettyTransport transport() {
+        NettyTransport transport = NettyTransport.listen(read(Setting.LISTEN, NodeSettings::address))
+                .bootstrap(each(Setting.PEERS, NodeSettings::address));
+        return read(
+                Setting.ANNOUNCE,
+                text -> text.isEmpty()
+                        ? transport
+                        : transport.announce(
+                                address(text).getHostString(), address(text).getPort()));
+    }
+
+    /** The gateway, if one is wanted; not yet started. */
+    public Optional<HttpGateway> gateway() {
+        if (text(Setting.GATEWAY_LISTEN).isEmpty()) {
+            return Optional.empty();
+        }
+        InetSocketAddress local = read(Setting.GATEWAY_LISTEN, NodeSettings::address);
+        HttpGateway gateway = HttpGateway.listen(local.getHostString(), local.getPort());
+        each(Setting.GATEWAY_ADDRESSES, text -> gateway.address(URI.create(text)));
+        each(Setting.GATEWAY_ORIGINS, text -> gateway.allowOrigin(URI.create(text)));
+        each(Setting.GATEWAY_READERS, text -> gateway.reader(AccountId.fromHex(text)));
+        each(Setting.GATEWAY_PUBLIC, text -> gateway.publicScope(text.equals("all") ? "" : text));
+        for (Setting needed : List.of(Setting.GATEWAY_KEY_STORE, Setting.GATEWAY_ADDRESSES)) {
+            if (text(needed).isEmpty() && !local.getHostString().matches("localhost|127\\..*|::1")) {
+                throw wrong(needed, "a gateway that other machines reach needs it");
+            }
+        }
+        return Optional.of(
+                text(Setting.GATEWAY_KEY_STORE).isEmpty()
+                        ? gateway
+                        : gateway.tls(path(Setting.GATEWAY_KEY_STORE), secret(Setting.GATEWAY_PASSWORD_FILE)));
+    }
+
+    /** A node with its contracts and without services. In development this founds its ledger, once. */
+    public LedgerBuilder builder(List<Contract<?>> contracts) {
+        LedgerBuilder node = Ledger.builder()
+                .transport(transport())
+                .storage(storage())
+                .retention(read(
+                        Setting.KEEP_BLOCKS,
+                        text -> text.equals("0")
+                                ? Retention.ALL_BLOCKS
+                                : Retention.ofBlocks(Long.parseLong(text)).withoutHistoricalState()));
+        if (flag(Setting.DEVELOPMENT)
+                && !Files.exists(path(Setting.GENESIS))
+                && !Files.exists(storage().directory())) {
+            GenesisFile.save(
+                    path(Setting.GENESIS), alone(createKeys(), account().publicKey(), contracts));
+        }
+        Genesis genesis = genesis();
+        contracts.forEach(node::contract);
+        return node.genesis(genesis)
+                .identity(identity())
+                .engine(
+                        switch (genesis.engine()) {
+                            case PoaEngine.NAME -> new PoaEngine();
+                            case PowEngine.NAME -> new PowEngine();
+                            default -> new BftEngine();
+                        });
+    }
+
+    /** Without the values: the address of a database can have a password. */
+    @Override
+    public String toString() {
+        return "the settings of " + path(Setting.DIRECTORY);
+    }
+}

@@ -1,0 +1,58 @@
+package org.tallystick.node;
+
+import java.util.Locale;
+
+/** What can be set for one node. Help, completion in editors and error messages follow from this list. */
+public enum Setting {
+    DIRECTORY("ledger", "The node's directory; other paths are relative to it"),
+    DEVELOPMENT("false", "Whether to make keys and a ledger of this one node if they are missing"),
+    GENESIS("genesis.json", "The genesis file"),
+    KEYS("node.p12", "The file with the node's keys"),
+    ACCOUNT("account.p12", "The file with the key that signs this organisation's calls"),
+    PASSPHRASE_FILE("passphrase", "The file with the passphrase of the key files"),
+    LISTEN("127.0.0.1:30303", "HOST:PORT on which other nodes connect"),
+    ANNOUNCE("", "IP:PORT that other nodes should dial, if it is another"),
+    PEERS("", "HOST:PORT of other nodes, with commas between them"),
+    KEEP_BLOCKS("0", "The number of blocks to keep, from 256; 0 for all"),
+    PROJECTION("true", "Whether to write tables and events into the database"),
+    CONTRACTS("contracts", "The directory with the jars of contracts"),
+    DATABASE_URL("", "jdbc:postgresql://HOST/DATABASE?user=USER; H2 in the directory if empty"),
+    DATABASE_PASSWORD_FILE("", "The file with the database's password"),
+    GATEWAY_LISTEN("", "HOST:PORT for HTTP and the page; none if empty"),
+    GATEWAY_ADDRESSES("", "https://HOST:PORT under which clients reach the gateway"),
+    GATEWAY_KEY_STORE("", "The PKCS #12 file with the gateway's certificate"),
+    GATEWAY_PASSWORD_FILE("passphrase", "The file with the password of that key store"),
+    GATEWAY_PUBLIC("", "Scopes that need no sign-in, such as metrics, or all"),
+    GATEWAY_READERS("", "Ids of accounts that may read everything"),
+    GATEWAY_ORIGINS("", "https://HOST of other sites whose pages may call the gateway");
+
+    private final String preset;
+    private final String meaning;
+
+    Setting(String preset, String meaning) {
+        this.preset = preset;
+        this.meaning = meaning;
+    }
+
+    /** The name in a file, such as {@code gateway.key-store}. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT)
+                .replaceFirst("^(gateway|database)_", "$1.")
+                .replace('_', '-');
+    }
+
+    /** The value when none is given. */
+    public String preset() {
+        return preset;
+    }
+
+    /** What it is for, without a full stop. */
+    public String meaning() {
+        return meaning;
+    }
+
+    /** Whether only the program has it; a host has beans for contracts and its database. */
+    public boolean isOfProgram() {
+        return this == CONTRACTS || name().startsWith("DATABASE");
+    }
+}

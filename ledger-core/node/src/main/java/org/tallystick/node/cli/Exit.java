@@ -1,0 +1,82 @@
+package org.tallystick.node.cli;
+
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.crypto.KeyFileException;
+import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.transport.TransportException;
+
+/** The exit codes, in order from 0. */
+enum Exit {
+    OK("done"),
+    REJECTED("the ledger rejected or reverted it"),
+    USAGE("a wrong command, setting or file"),
+    KEYS("a key file cannot be opened, as with a wrong passphrase"),
+    OTHER_LEDGER("a genesis, store or backup of another ledger"),
+    IN_USE("the store or a port is in use"),
+    CONTRACTS("a contract's jar cannot be used"),
+    DAMAGED("a store or backup is damaged, or the disk fails"),
+    NOT_READY("the node does not run, or calls cannot become final"),
+    ATTENTION("the ledger works, but something needs attention"),
+    UNKNOWN("the outcome is not known; look before you repeat it");
+
+    final String meaning;
+
+    Exit(String meaning) {
+        this.meaning = meaning;
+    }
+
+    /** Ends a command with one sentence. */
+    static final class CommandFailure extends RuntimeException {
+        final Exit exit;
+
+        private CommandFailure(Exit exit, String sentence) {
+            super(sentence);
+            this.exit = exit;
+        }
+    }
+
+    CommandFailure because(String sentence) {
+        return new CommandFailure(this, sentence);
+    }
+
+    static CommandFailure of(Throwable fault) {
+        if (fault instanceof CommandFailure failure) {
+            return failure;
+        } else if (fault instanceof CompletionException || fault instanceof ExecutionException) {
+            return of(fault.getCause());
+        } else if (fault instanceof FileSystemException file) {
+            return USAGE.because(file.getFile()
+                    + (fault instanceof NoSuchFileException
+                            ? " does not exist"
+                            : fault instanceof FileAlreadyExistsException ? " exists already" : " cannot be used"));
+        }
+        return kind(fault).because(Objects.requireNonNullElse(fault.getMessage(), fault.toString()));
+    }
+
+    private static Exit kind(Throwable fault) {
+        if (fault instanceof StorageException storage) {
+            return switch (storage.kind()) {
+                case LOCKED -> IN_USE;
+                case WRONG_CHAIN -> OTHER_LEDGER;
+                default -> DAMAGED;
+            };
+        } else if (fault instanceof SubmitException submit) {
+            return submit.result() instanceof SubmitResult.Indeterminate ? UNKNOWN : REJECTED;
+        } else if (fault instanceof LedgerClosedException || fault instanceof LedgerBusyException) {
+            return NOT_READY;
+        } else if (fault instanceof RevertedException) {
+            return REJECTED;
+        }
+        return fault instanceof KeyFileException ? KEYS : fault instanceof TransportException ? IN_USE : USAGE;
+    }
+}

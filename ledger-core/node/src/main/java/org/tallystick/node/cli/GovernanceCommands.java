@@ -1,0 +1,207 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.Preview;
+import org.tallystick.codec.JsonText;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.schema.ContractSchema;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Proposals and votes. */
+final class GovernanceCommands {
+    private GovernanceCommands() {}
+
+    @Command(
+            name = "propose",
+            description = "Propose a change; it replaces your open proposal.",
+            footerHeading = "%nChanges:%n",
+            footer = {
+                "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
+                "  release CONTRACT                   the highest version that this node has",
+                "  admit CARD                         an organisation's node and account",
+                "  add CARD                           a validator, once it is admitted",
+                "  replace VALIDATOR CARD             a validator by another, likewise",
+                "  remove VALIDATOR                   a validator",
+                "  epoch                              a new epoch, so a restored node votes"
+            })
+    static final class ProposeCalls implements Remote {
+        @CommandLine.Mixin
+        private RunningNode.Signing signing;
+
+        @Option(names = "--reason", paramLabel = "TEXT", description = "Stands on the ledger for good.")
+        private String reason = "";
+
+        @Option(names = "--dry-run", description = "Only show what it would change.")
+        private boolean dryRun;
+
+        @Option(names = "--relative-to", hidden = true, defaultValue = ".")
+        private Path workingDirectory;
+
+        @Parameters(arity = "1..*", paramLabel = "CHANGE", description = "One of those below.")
+        private List<String> words;
+
+        @Override
+        public Reply run(RunningNode node) throws Exception {
+            LedgerGovernance governance = node.ledger().governance();
+            Proposal proposal =
+                    governance.proposal(calls(node).toArray(Call<?>[]::new)).because(reason);
+            Preview preview = governance.preview(proposal, Locale.ENGLISH).join();
+            if (preview.obstacle().isPresent()) {
+                throw Exit.REJECTED.because(
+                        "it would revert: " + preview.obstacle().get());
+            } else if (dryRun) {
+                return Reply.ok(preview.toString(), "preview", preview);
+            }
+            CallResult<Hash> result = signing.at(node)
+                    .call(new GovernanceContract.Propose(proposal))
+                    .join();
+            return standing(node, result.resultOrThrow(), preview, result);
+        }
+
+        private List<Call<?>> calls(RunningNode node) throws Exception {
+            Ledger ledger = node.ledger();
+            if (words.get(0).equals("call")) {
+                ContractCommands.Typed call =
+                        ContractCommands.Typed.of(node, words.subList(1, words.size()), ContractSchema::calls);
+                return List.of(ledger.records(call.contract()).orElseThrow().call(call.encoded()));
+            }
+            return switch (words.get(0) + " " + (words.size() - 1)) {
+                case "release 1" ->
+                    List.of(ledger.governance()
+                            .release(
+                                    node.contracts().stream()
+                                            .filter(one -> one.id().name().equals(words.get(1)))
+                                            .max(Comparator.comparingInt(Contract::version))
+                                            .orElseThrow(() -> Exit.CONTRACTS.because("no jar had " + words.get(1)
+                                                    + " when this node started; add it, and restart")),
+                                    0));
+                case "admit 1" -> {
+                    String name = card().validator().name();
+                    yield List.of(
+                            new MembersContract.AdmitOrganisation(name),
+                            new MembersContract.AdmitNode(
+                                    name, card().validator().node()),
+                            new MembersContract.AdmitAccount(
+                                    name, card().governor().account()));
+                }
+                case "add 1" -> List.of(new Change.AddValidator(card().validator()));
+                case "replace 2" ->
+                    List.of(new Change.ReplaceValidator(
+                            node.validator(words.get(1)).key(), card().validator()));
+                case "remove 1" ->
+                    List.of(new Change.RemoveValidator(
+                            node.validator(words.get(1)).key()));
+                case "epoch 0" ->
+                    List.of(new Change.SetParameters(ledger.config().parameters()));
+                default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
+            };
+        }
+
+        private MemberCard card() throws IOException {
+            return MemberCard.read(workingDirectory.resolve(words.get(words.size() - 1)));
+        }
+    }
+
+    private static Reply standing(RunningNode node, Hash id, Preview preview, CallResult<?> result) {
+        result.resultOrThrow();
+        boolean executed = result.events().contains(new GovernanceContract.Executed(id));
+        GovernanceStatus status = node.governance();
+        String state = executed
+                ? "It has been carried out."
+                : status.open().stream()
+                        .filter(open -> open.id().equals(id))
+                        .findFirst()
+                        .map(open -> approvals(open, status))
+                        .orElse("It is no longer open.");
+        return Reply.ok(preview + "\n" + state, "id", id, "executed", executed, "preview", preview);
+    }
+
+    private static String approvals(OpenProposal open, GovernanceStatus status) {
+        return "Approved by "
+                + open.approvals().stream()
+                        .flatMap(one -> status.governance().find(one).stream())
+                        .map(Governor::name)
+                        .collect(Collectors.joining(", "))
+                + "; " + status.governance().threshold() + " are needed. "
+                + (open.isApproved(status.governance())
+                        ? "It waits for a new validator or a height, or reverts:"
+                        : "To approve:")
+                + "\ntallystick vote " + open.id();
+    }
+
+    @Command(name = "vote", description = "Show the open proposals, or approve one.")
+    static final class CastVote implements Remote {
+        @CommandLine.Mixin
+        private RunningNode.Signing signing;
+
+        @Option(names = "--retract", description = "Take your approval back.")
+        private boolean retract;
+
+        @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the proposal.")
+        private String id;
+
+        @Override
+        public Reply run(RunningNode node) {
+            GovernanceStatus status = node.governance();
+            StringJoiner text = new StringJoiner("\n\n").setEmptyValue("There is no open proposal.");
+            List<Object> all = new ArrayList<>();
+            for (OpenProposal open : status.open()) {
+                Preview preview = node.ledger()
+                        .governance()
+                        .preview(open.proposal(), Locale.ENGLISH)
+                        .join();
+                if (open.id().toHex().equals(id)) {
+                    Call<Void> vote = retract
+                            ? new GovernanceContract.Retract(open.proposer(), open.id())
+                            : new GovernanceContract.Approve(open.proposer(), open.id());
+                    return standing(
+                            node,
+                            open.id(),
+                            preview,
+                            signing.at(node).call(vote).join());
+                }
+                text.add(preview + "\nReason: "
+                        + JsonText.compact(open.proposal().reason()) + "\n" + approvals(open, status));
+                all.add(object(
+                        "id",
+                        open.id(),
+                        "reason",
+                        open.proposal().reason(),
+                        "approvals",
+                        open.approvals(),
+                        "preview",
+                        preview));
+            }
+            if (id != null) {
+                throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
+            }
+            return Reply.ok(text.toString(), "proposals", all);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import org.tallystick.codec.JsonNode;
+import org.tallystick.codec.JsonText;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Governor;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+
+/** The public keys of an organisation: all that travels when it founds or joins a ledger. */
+record MemberCard(Validator validator, Governor governor) {
+    static final String FILE = "card.json";
+
+    static MemberCard read(Path file) throws IOException {
+        try {
+            Map<String, JsonNode> in = JsonText.parse(Files.readAllBytes(file))
+                    .object(Set.of("name", "key", "node", "account", "recovery_key"));
+            String name = in.get("name").text();
+            return new MemberCard(
+                    new Validator(
+                            name,
+                            PublicKey.parse(in.get("key").text()),
+                            new NodeId(PublicKey.parse(in.get("node").text()))),
+                    new Governor(
+                            name,
+                            AccountId.fromHex(in.get("account").text()),
+                            PublicKey.parse(in.get("recovery_key").text())));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw Exit.USAGE.because(file + " is not a card of tallystick init: " + e.getMessage());
+        }
+    }
+
+    Map<String, Object> json() {
+        return object(
+                "name",
+                validator.name(),
+                "key",
+                validator.key(),
+                "node",
+                validator.node(),
+                "account",
+                governor.account(),
+                "recovery_key",
+                governor.recoveryKey());
+    }
+}

@@ -1,0 +1,126 @@
+package org.tallystick.node.cli;
+
+import java.net.URI;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.Readiness;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.PublicKey;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.cli.Tallystick.Local;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.projection.SqlProjection;
+import picocli.CommandLine.Command;
+
+@Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
+final class RunCommand implements Local {
+    private Instant announcedUntil = Instant.MIN;
+
+    @Override
+    public Reply run(Tallystick program) throws Exception {
+        Logger log = LoggerFactory.getLogger(RunCommand.class);
+        NodeSettings settings = program.settings();
+        List<Contract<?>> contracts = ContractJars.load(settings.path(Setting.CONTRACTS));
+        AtomicReference<String> told = new AtomicReference<>();
+        LedgerBuilder builder = settings.builder(contracts).onHealthChange(health -> {
+            String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news
+            if (!kind.equals(told.getAndSet(kind))) {
+                log.info("{}", health.describe());
+            }
+        });
+        if (settings.flag(Setting.PROJECTION)) {
+            builder.service(projection(settings));
+        }
+        settings.gateway().ifPresent(builder::service);
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        try (Ledger ledger = builder.open();
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(ledger::close));
+            RunningNode node = new RunningNode(ledger, settings, contracts);
+            timer.scheduleWithFixedDelay(() -> announceReadiness(node, log), 1, 2, TimeUnit.SECONDS);
+            Optional<URI> page = ledger.service(HttpGateway.class).map(HttpGateway::uri);
+            program.say(Reply.ok(
+                    "The node listens on " + ledger.listenAddress() + "."
+                            + page.map(uri -> " Its page: " + uri).orElse(""),
+                    "listen",
+                    ledger.listenAddress(),
+                    "page",
+                    page.orElse(null)));
+            ControlSocket.serve(control, node);
+            return Reply.ok("The node has stopped.");
+        } finally {
+            timer.shutdownNow();
+        }
+    }
+
+    private static SqlProjection projection(NodeSettings settings) {
+        if (settings.text(Setting.DATABASE_URL).isEmpty()) {
+            return SqlProjection.embedded(settings.path(Setting.DIRECTORY));
+        }
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        try {
+            source.setURL(settings.text(Setting.DATABASE_URL));
+        } catch (IllegalArgumentException e) {
+            throw settings.wrong(Setting.DATABASE_URL, "expected jdbc:postgresql://HOST/DATABASE?user=USER");
+        }
+        if (!settings.text(Setting.DATABASE_PASSWORD_FILE).isEmpty()) {
+            source.setPassword(new String(settings.secret(Setting.DATABASE_PASSWORD_FILE)));
+        }
+        return SqlProjection.into(source);
+    }
+
+    /** A validator that the governors have approved takes its seat by stating that it has caught up. */
+    private void announceReadiness(RunningNode node, Logger log) {
+        Ledger ledger = node.ledger();
+        try {
+            if (ledger.genesis().governance().isEmpty()
+                    || !ledger.health().isRunning()
+                    || ledger.now().isBefore(announcedUntil)) {
+                return;
+            }
+            Optional<Readiness> ready = ledger.governance().readiness(Duration.ofMinutes(10));
+            if (ready.isPresent() && isAwaited(node, ready.get().key())) {
+                announcedUntil = ledger.now().plusSeconds(20);
+                ledger.account(node.settings().account())
+                        .call(new GovernanceContract.Ready(ready.get()))
+                        .join()
+                        .resultOrThrow();
+                announcedUntil = ledger.now().plusSeconds(300);
+            }
+        } catch (RuntimeException e) {
+            log.warn("this node cannot state that it is ready to validate: {}", e.getMessage());
+        }
+    }
+
+    private static boolean isAwaited(RunningNode node, PublicKey key) {
+        GovernanceStatus status = node.governance();
+        return status.open().stream()
+                .filter(open -> open.isApproved(status.governance())
+                        && open.proposal()
+                                .isAlive(
+                                        node.ledger().config().epoch(),
+                                        node.ledger().now()))
+                .flatMap(open -> open.proposal().changes().stream())
+                .anyMatch(change -> (change instanceof Change.AddValidator add
+                                && add.validator().key().equals(key))
+                        || (change instanceof Change.ReplaceValidator replace
+                                && replace.by().key().equals(key)));
+    }
+}

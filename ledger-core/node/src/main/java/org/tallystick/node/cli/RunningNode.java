@@ -1,0 +1,77 @@
+package org.tallystick.node.cli;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.schema.SchemaDecoder;
+import picocli.CommandLine.Option;
+
+/** What commands in a node's process work with. */
+record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contracts) {
+    /** The options that say who signs. */
+    static final class Signing {
+        @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
+        private Path key;
+
+        @Option(names = "--account", paramLabel = "ID", description = "The account, if it began with another key.")
+        private String account;
+
+        AccountClient at(RunningNode node) {
+            Health health = node.ledger().health();
+            if (!health.isRunning()) {
+                throw Exit.NOT_READY.because("nothing was sent. " + health.describe());
+            }
+            PrivateKey signer = key == null
+                    ? node.settings().account()
+                    : KeyFile.open(
+                            key, NodeSettings.ACCOUNT_KEY, node.settings().secret(Setting.PASSPHRASE_FILE));
+            return account == null
+                    ? node.ledger().account(signer)
+                    : node.ledger().account(AccountId.fromHex(account), List.of(signer));
+        }
+    }
+
+    SchemaDecoder decoder(String contract) {
+        SortedMap<String, SchemaDecoder> all = ledger.state().schemas();
+        return Optional.ofNullable(all.get(contract))
+                .orElseThrow(() -> Exit.USAGE.because("name one of the contracts " + String.join(", ", all.keySet())));
+    }
+
+    GovernanceStatus governance() {
+        return ledger.governance()
+                .status()
+                .join()
+                .orElseThrow(() -> Exit.USAGE.because("this ledger has no governors"));
+    }
+
+    Validator validator(String name) {
+        List<Validator> all = ledger.config().validators().validators();
+        List<Validator> found = all.stream()
+                .filter(one -> one.name().equals(name) || one.key().toString().equals(name))
+                .toList();
+        if (found.size() != 1) {
+            throw Exit.USAGE.because("give the name or key of one of the validators "
+                    + all.stream().map(Validator::name).toList());
+        }
+        return found.get(0);
+    }
+
+    Exit.CommandFailure reverted(Outcome.Reverted why) throws MalformedException {
+        return Exit.REJECTED.because(
+                why.code() + ": " + decoder(why.contract().name()).schema().describe(why, "en"));
+    }
+}

@@ -1,0 +1,107 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.codec.JsonText.object;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.LedgerStores;
+import org.tallystick.api.RepairReport;
+import org.tallystick.api.StoreReport;
+import org.tallystick.model.Genesis;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.cli.Tallystick.Local;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Backup, restore, check and repair of the store. */
+final class StoreCommands {
+    private StoreCommands() {}
+
+    @Command(name = "backup", description = "Write the running node's store into a new file, without keys.")
+    static final class BackUp implements Remote {
+        @Parameters(paramLabel = "FILE", description = "The backup.")
+        private Path file;
+
+        @Override
+        public Reply run(RunningNode node) throws IOException {
+            if (Files.exists(file)) {
+                throw new FileAlreadyExistsException(file.toString());
+            }
+            long height = node.ledger().operations().backup(file).join().height();
+            return Reply.ok(file + " has the ledger up to block " + height + ".", "height", "" + height);
+        }
+    }
+
+    @Command(name = "restore", description = "Make the store of a stopped node from a backup.")
+    static final class Restore implements Local {
+        @Parameters(paramLabel = "FILE", description = "The backup.")
+        private Path file;
+
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            NodeSettings settings = program.settings();
+            Genesis genesis = settings.genesis();
+            Path store = settings.storage().directory();
+            if (Files.exists(store)) {
+                throw Exit.IN_USE.because(store + " exists; stop the node and move it away first");
+            }
+            Path draft =
+                    Files.createTempDirectory(store.getParent(), "restoring-"); // so that a bad backup leaves no store
+            try {
+                LedgerStores.restore(file.toRealPath(), RocksDbStorage.at(draft.resolve("store")), genesis);
+                Files.move(draft.resolve("store"), store);
+            } finally {
+                try (Stream<Path> left = Files.walk(draft)) {
+                    for (Path one : left.sorted(Comparator.reverseOrder()).toList()) {
+                        Files.delete(one);
+                    }
+                }
+            }
+            return Reply.ok(
+                    "Restored. Next: tallystick run\nA validator votes again after: tallystick propose epoch",
+                    "store",
+                    store);
+        }
+    }
+
+    @Command(name = "verify", description = "Check every record in the store of a stopped node.")
+    static final class Verify implements Local {
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            NodeSettings settings = program.settings();
+            StoreReport report = LedgerStores.verify(
+                    RocksDbStorage.at(settings.storage().directory().toRealPath()), settings.genesis(), true);
+            return findings(
+                    "Checked " + report.blocks() + " blocks and " + report.keys() + " keys.",
+                    report.findings(),
+                    report.more());
+        }
+    }
+
+    @Command(name = "repair", description = "Check the running node's store, and mend it from its peers.")
+    static final class Repair implements Remote {
+        @Override
+        public Reply run(RunningNode node) {
+            RepairReport report = node.ledger().operations().repair().join();
+            return findings("Repaired " + report.repaired() + " records.", report.left(), report.more());
+        }
+    }
+
+    private static Reply findings(String done, List<StoreReport.Finding> left, long more) {
+        long count = left.size() + more;
+        return new Reply(
+                count == 0 ? Exit.OK : Exit.DAMAGED,
+                done + " Damaged: " + count + "."
+                        + left.stream().map(one -> "\n  " + one).collect(Collectors.joining()),
+                object("damaged", count, "findings", left));
+    }
+}

@@ -1,0 +1,134 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerStores;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/**
+ * Every later version must open what an earlier one wrote. Each file in {@code kept} has the genesis, store, backup and a proof
+ * of one version. They never change; {@link #main} adds one for a release.
+ */
+class KeptLedgersTest {
+    private static final Identity IDENTITY = Identity.of(key(1), Optional.of(key(2)));
+    private static final PrivateKey OWNER = key(3);
+    private static final TokenContract.Issue ISSUE =
+            new TokenContract.Issue("EUR", AccountCodec.idOf(OWNER.publicKey()), Amount.of(5));
+    private static final Query<Amount> BALANCE =
+            new TokenContract.BalanceOf(TokenContract.assetId(ISSUE.to(), "EUR"), ISSUE.to());
+
+    private static PrivateKey key(int number) {
+        return PrivateKey.fromSeed(Arrays.copyOf(new byte[] {(byte) number}, 32));
+    }
+
+    private static Ledger open(Genesis genesis, Path store) {
+        return Ledger.builder()
+                .genesis(genesis)
+                .identity(IDENTITY)
+                .storage(RocksDbStorage.at(store))
+                .transport(NettyTransport.listen("127.0.0.1", 0))
+                .engine(new BftEngine())
+                .open();
+    }
+
+    /** Writes a ledger of two epochs into the new directory that is given; zip its content. */
+    public static void main(String[] words) throws IOException {
+        Path directory = Files.createDirectory(Path.of(words[0]));
+        Genesis genesis = NodeSettings.founding("kept", List.of())
+                .openNetwork()
+                .validator(IDENTITY.validator("first"))
+                .governance(new Governance(List.of(new Governor("first", ISSUE.to(), key(4).publicKey())), 1, 1))
+                .build();
+        GenesisFile.save(directory.resolve("genesis.json"), genesis);
+        try (Ledger ledger = open(genesis, directory.resolve("store"))) {
+            Call<?> role = new AccessContract.Grant(
+                    new AccessContract.Holder("reader", ISSUE.to(), ""), AccessContract.Terms.UNLIMITED);
+            Call<?> decision = new GovernanceContract.Propose(
+                    ledger.governance().proposal(role, new Change.SetParameters(genesis.parameters())));
+            Stream.of(ISSUE, decision, ISSUE, ISSUE)
+                    .forEach(call -> ledger.account(OWNER).call(call).join().resultOrThrow());
+            ledger.operations().backup(directory.resolve("backup")).join();
+            Files.write(
+                    directory.resolve("proof"),
+                    ledger.prove(BALANCE).join().resultOrThrow().toBytes().toArray());
+        }
+    }
+
+    static File[] kept() {
+        return new File("src/test/resources/kept").listFiles();
+    }
+
+    @ParameterizedTest
+    @MethodSource("kept")
+    @Timeout(120)
+    void itOpensGoesOnAndIsExecutedToTheSameState(File kept, @TempDir Path directory) throws Exception {
+        try (var zip = FileSystems.newFileSystem(kept.toPath());
+                Stream<Path> all = Files.walk(zip.getPath("/"))) {
+            for (Path one : all.skip(1).toList()) {
+                Files.copy(one, directory.resolve(one.toString().substring(1)));
+            }
+        }
+        Genesis genesis = GenesisFile.load(directory.resolve("genesis.json"));
+        assertThat(LightClient.of(genesis, new BftEngine()::finalityVerifier)
+                        .verify(Bytes.wrap(Files.readAllBytes(directory.resolve("proof")))))
+                .isInstanceOf(VerificationResult.Verified.class);
+        LedgerStores.restore(directory.resolve("backup"), RocksDbStorage.at(directory.resolve("restored")), genesis);
+        for (String store : List.of("store", "restored")) {
+            assertThat(LedgerStores.verify(RocksDbStorage.at(directory.resolve(store)), genesis, true)
+                            .findings())
+                    .isEmpty();
+        }
+        try (Ledger ledger = open(genesis, directory.resolve("store"));
+                Ledger fresh = Ledger.builder()
+                        .genesis(genesis)
+                        .identity(Identity.of(key(5), Optional.empty()))
+                        .storage(new InMemoryStorage())
+                        .engine(new BftEngine())
+                        .transport(new NodeSettings(
+                                        "",
+                                        Map.of(Setting.LISTEN, "127.0.0.1:0", Setting.PEERS, ledger.listenAddress()))
+                                .transport())
+                        .open()) {
+            ledger.account(OWNER).call(ISSUE).join().resultOrThrow();
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> fresh.query(BALANCE).join().equals(Amount.of(20)));
+        }
+    }
+}

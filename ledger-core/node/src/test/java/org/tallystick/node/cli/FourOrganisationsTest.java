@@ -1,0 +1,81 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FourOrganisationsTest extends Terminal {
+    private void decide(String change) throws Exception {
+        until("a", "status", "Calls become final");
+        String id = member("id", "a", "propose " + change);
+        for (String governor : List.of("b", "c")) {
+            until(governor, "vote", id);
+            until(governor, "status", "Calls become final");
+            ok(governor, "vote " + id);
+        }
+    }
+
+    private void add(String node, long total) throws Exception {
+        until(node, "status", "Calls become final");
+        assertThat(member("value", node, "call counter Add times=10")).isEqualTo("" + total);
+    }
+
+    @Test
+    void theyFoundALedgerUpgradeAContractReplaceANodeRestoreABackupAndRecover() throws Exception {
+        String[] founders = {"a", "b", "c", "d"};
+        String join = found(true, founders);
+        for (String node : founders) {
+            start(node);
+        }
+        add("d", 10);
+        ok("d", "backup monday");
+
+        install(2, "", founders);
+        for (String node : List.of("a", "b", "c")) {
+            stop(node);
+            start(node);
+            until(node, "status", "Calls become final");
+        }
+        decide("release counter");
+        until("a", "status", "counter 2");
+        add("a", 30);
+        until("d", "status", "Version 2 of counter is needed");
+
+        stop("d");
+        ok("e", "init e --listen " + freeAddress());
+        install(1, "", "e");
+        install(2, "", "e");
+        assertThat(ok("e", join)).contains("NOT in it");
+        decide("admit e/card.json");
+        start("e");
+        decide("replace d e/card.json");
+        until("a", "status", "e online");
+        add("e", 50);
+
+        stop("e");
+        Files.move(directory.resolve("e/store"), directory.resolve("lost"));
+        ok("e", "restore monday");
+        assertThat(ok("e", "verify")).contains("Damaged: 0");
+        start("e");
+        until("e", "query counter Total", "50");
+        decide("epoch");
+        until("e", "status", "epoch 2");
+        stop("c");
+        add("b", 70); // which needs the vote of the restored node
+        until("a", "query counter Total", "70");
+
+        stop("e");
+        until("a", "status", "Too few validators");
+        until("b", "status", "Too few validators");
+        assertThat(type("a", "call counter Add times=1").exit()).isEqualTo(Exit.NOT_READY);
+        ok("a", "recover signatures a b --key a/recovery.p12");
+        assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
+                .isEqualTo(Exit.REJECTED);
+        ok("b", "recover signatures b a --key b/recovery.p12");
+        ok("b", "recover signatures a b --key c/recovery.p12 --passphrase-file c/passphrase");
+        add("a", 90);
+        assertThat(ok("a", "repair")).contains("Damaged: 0");
+    }
+}

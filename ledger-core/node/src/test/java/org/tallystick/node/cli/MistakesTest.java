@@ -1,0 +1,99 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.node.Setting;
+
+class MistakesTest extends Terminal {
+    private void fails(String command, Exit exit, String text, String... setting) {
+        if (setting.length > 0) {
+            environment.put("TALLYSTICK_" + setting[0], setting[1]);
+        }
+        Typed typed = type("a", command);
+        assertThat(typed.err()).contains(text).hasLineCount(1).doesNotContain("Exception");
+        assertThat(typed.exit()).as(typed.err()).isEqualTo(exit);
+        Stream.of(setting).limit(1).forEach(name -> environment.remove("TALLYSTICK_" + name));
+    }
+
+    @Test
+    void eachEndsInOneSentenceAndItsExitCodeAndDamagesNothing() throws Exception {
+        String join = found(true, "a");
+        fails("status", Exit.NOT_READY, "start it with tallystick run");
+        fails("init a", Exit.USAGE, "has a node already");
+        start("a");
+        ok("a", "status --wait");
+        fails("run", Exit.IN_USE, "another process");
+        fails("verify", Exit.IN_USE, "another process");
+        ok("a", "call counter add times=3");
+        fails("call counter Add time=3", Exit.USAGE, "times is missing; write Add times=LONG");
+        fails("call access SetAdminRole role=x admin=y", Exit.REJECTED, "The governors must decide");
+        String stranger = member("account", "a", "keys --new other.p12 --export other.pem");
+        fails("call counter Add times=1 --key other.p12", Exit.REJECTED, "not admitted");
+        assertThat(ok(
+                        "a",
+                        "propose call access Grant holder.role=reader holder.scope= terms.upTo=0 holder.account="
+                                + stranger))
+                .contains("carried out");
+        ok("a", "backup whole");
+        fails("restore whole", Exit.IN_USE, "move it away");
+        stop("a");
+
+        fails("run", Exit.KEYS, "wrong passphrase", "PASSPHRASE_FILE", "card.json");
+        fails("run", Exit.USAGE, "change the setting peers: expected HOST:PORT", "PEERS", "somewhere");
+        fails("run", Exit.USAGE, "gateway.key-store", "GATEWAY_LISTEN", "0.0.0.0:8443");
+        ok("a", "found other a/card.json --out other.json");
+        fails(join.replace("genesis.json", "other.json"), Exit.OTHER_LEDGER, "another ledger");
+        fails("run", Exit.OTHER_LEDGER, "holds chain", "GENESIS", "../other.json");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            fails("run", Exit.IN_USE, "cannot listen", "LISTEN", "127.0.0.1:" + taken.getLocalPort());
+        }
+        install(2, "Step2", "a");
+        fails("run", Exit.CONTRACTS, "lacks the class Step2");
+        assertThat(ok("a", "verify")).contains("Damaged: 0");
+
+        Files.move(directory.resolve("a/store"), directory.resolve("old"));
+        Files.write(directory.resolve("half"), Arrays.copyOf(Files.readAllBytes(directory.resolve("whole")), 5_000));
+        fails("restore half", Exit.DAMAGED, "truncated");
+        ok("a", "restore whole");
+        Files.writeString(directory.resolve("a/tallystick.properties"), "peer=x:1");
+        fails("run", Exit.USAGE, "or write peers");
+    }
+
+    @Test
+    void aClockTenMinutesBehindIsNamed() throws Exception {
+        found(false, "a");
+        Path genesis = directory.resolve("a/genesis.json");
+        Files.writeString(
+                genesis,
+                Files.readString(genesis)
+                        .replaceFirst("(timestamp_ms\": )\\d+", "$1" + (System.currentTimeMillis() + 600_000)));
+        start("a");
+        Typed status = type("a", "status --wait");
+        assertThat(status.out()).containsPattern("clock is (5\\d|60)0 s behind");
+        assertThat(status.exit()).isEqualTo(Exit.ATTENTION);
+    }
+
+    @Test
+    void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
+        for (String command :
+                "init found join run status call query propose vote recover backup restore verify repair keys"
+                        .split(" ")) {
+            assertThat(ok("a", command + " --help").lines()).allMatch(line -> line.length() <= 80);
+        }
+        assertThat(ok("a", "completion")).contains("ZSH_VERSION", "--dry-run");
+        assertThat(Files.readString(Path.of("../docs/program.md")))
+                .contains(Stream.of(Exit.values())
+                        .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
+                        .toList())
+                .contains(Stream.of(Setting.values())
+                        .map(one -> "| `" + one.key() + "` | " + one.preset() + " | " + one.meaning() + " |")
+                        .toList());
+    }
+}

@@ -1,0 +1,52 @@
+package org.tallystick.spring;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.context.annotation.Bean;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Contract;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.JdkProvider;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.testkit.node.NoTransport;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/**
+ * Makes the node one of a new ledger in memory, without files or peers. Import it into a {@code @SpringBootTest}. The bean
+ * {@link AccountClient} is its only governor. Needs {@code tallystick-testkit}.
+ */
+public final class InMemoryLedger {
+    private final PrivateKey governor = key();
+
+    private static PrivateKey key() {
+        return PrivateKey.generate(JdkProvider.random());
+    }
+
+    @Bean
+    LedgerBuilder inMemoryLedgerBuilder(List<Contract<?>> contracts) {
+        Identity identity = Identity.of(key(), Optional.of(key()));
+        LedgerBuilder node = Ledger.builder()
+                .genesis(NodeSettings.alone(identity, governor.publicKey(), contracts))
+                .identity(identity)
+                .storage(new InMemoryStorage())
+                .transport(new NoTransport())
+                .engine(new BftEngine());
+        contracts.forEach(node::contract);
+        return node;
+    }
+
+    @Bean
+    AccountClient inMemoryLedgerAccount(Ledger ledger) {
+        return ledger.account(governor);
+    }
+
+    @Bean
+    ListenerPositions inMemoryListenerPositions() {
+        return new ListenerPositions.InMemory(new ConcurrentHashMap<>());
+    }
+}

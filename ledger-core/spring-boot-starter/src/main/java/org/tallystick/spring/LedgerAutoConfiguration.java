@@ -1,0 +1,109 @@
+package org.tallystick.spring;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.contract.Contract;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
+import org.tallystick.projection.SqlProjection;
+
+/** Opens a node from the properties {@code tallystick.*}, with every bean that is a {@link Contract}. */
+@AutoConfiguration
+@ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
+@Import({LedgerListeners.class, LedgerHealth.ForBoot3.class, LedgerHealth.ForBoot4.class, LedgerMeters.class})
+public final class LedgerAutoConfiguration {
+    private static final String PREFIX = "tallystick.";
+
+    @Bean
+    NodeSettings ledgerSettings(Environment environment) {
+        List<Setting> all =
+                Stream.of(Setting.values()).filter(one -> !one.isOfProgram()).toList();
+        requireKnown(
+                environment,
+                Stream.concat(all.stream().map(Setting::key), Stream.of("enabled"))
+                        .map(PREFIX::concat)
+                        .toList());
+        Map<Setting, String> given = new EnumMap<>(Setting.class);
+        Binder binder = Binder.get(environment);
+        for (Setting one : all) {
+            binder.bind(PREFIX + one.key(), Bindable.listOf(String.class))
+                    .ifBound(items -> given.put(one, String.join(",", items)));
+        }
+        return new NodeSettings(PREFIX, given);
+    }
+
+    /** As Spring does, this leaves out the process's environment and system properties, which others write too. */
+    private static void requireKnown(Environment environment, List<String> known) {
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source instanceof IterableConfigurationPropertySource names
+                    && new UnboundElementsSourceFilter().apply(source)) {
+                for (ConfigurationPropertyName name :
+                        names.filter(ConfigurationPropertyName.of("tallystick")::isAncestorOf)) {
+                    if (known.stream()
+                            .map(ConfigurationPropertyName::of)
+                            .noneMatch((name.isLastElementIndexed() ? name.getParent() : name)::equals)) {
+                        throw SettingException.unknown(name.toString(), known);
+                    }
+                }
+            }
+        }
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    LedgerBuilder ledgerBuilder(NodeSettings settings, List<Contract<?>> contracts) {
+        return settings.builder(contracts);
+    }
+
+    /** Opens after migrations, which expect an empty schema. Taking all databases makes Spring close them after the node. */
+    @Bean
+    @ConditionalOnMissingBean
+    @DependsOnDatabaseInitialization
+    Ledger ledger(
+            LedgerBuilder builder,
+            NodeSettings settings,
+            List<DataSource> databases,
+            ObjectProvider<DataSource> primary,
+            List<LedgerCustomizer> customizers) {
+        if (settings.flag(Setting.PROJECTION)
+                && (!databases.isEmpty() || settings.given().containsKey(Setting.PROJECTION))) {
+            builder.service(SqlProjection.into(primary.getIfUnique(() -> {
+                throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
+            })));
+        }
+        settings.gateway().ifPresent(builder::service);
+        customizers.forEach(customizer -> customizer.customize(builder));
+        return builder.open();
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    AccountClient ledgerAccount(Ledger ledger, NodeSettings settings) {
+        return ledger.account(settings.account());
+    }
+}

@@ -1,0 +1,37 @@
+package org.tallystick.spring;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.util.StringUtils;
+import org.tallystick.crypto.KeyFileException;
+import org.tallystick.model.LedgerException;
+import org.tallystick.node.SettingException;
+import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.transport.TransportException;
+
+/** Replaces the stack trace of a node that cannot be opened by its reason and the property to change. */
+final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerException> {
+    @Override
+    protected FailureAnalysis analyze(Throwable root, LedgerException cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof SettingException) {
+            return new FailureAnalysis(
+                    "The ledger's settings are wrong.", StringUtils.capitalize(message) + ".", cause);
+        }
+        String action = null;
+        if (cause instanceof KeyFileException) {
+            action = "Check tallystick.passphrase-file, tallystick.keys and tallystick.account.";
+        } else if (cause instanceof TransportException) {
+            action = "Stop what uses the port, or change tallystick." + (message.contains("gateway") ? "gateway." : "")
+                    + "listen.";
+        } else if (cause instanceof StorageException) {
+            action = "Check tallystick.directory and tallystick.genesis.";
+        } else if (cause.getClass() != LedgerException.class) {
+            return null; // as a call of the application that reverted
+        } else if (message.contains("contract")) {
+            action =
+                    "Make each version that the ledger runs a bean. With tallystick.development, delete the directory and the lists to begin anew.";
+        }
+        return new FailureAnalysis("The ledger cannot be opened: " + message + ".", action, cause);
+    }
+}

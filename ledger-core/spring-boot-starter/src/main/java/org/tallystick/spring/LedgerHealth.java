@@ -1,0 +1,76 @@
+package org.tallystick.spring;
+
+import java.util.Map;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.JsonText;
+
+/** The health indicators {@code ledger} and {@code ledgerLiveness}, whose interface has moved in Spring Boot 4. */
+record LedgerHealth(String status, Map<String, Object> details) {
+    static LedgerHealth readiness(Ledger ledger, LedgerListeners listeners) {
+        Health health = ledger.health();
+        return new LedgerHealth(
+                health.isRunning() ? "UP" : health.isLive() ? "OUT_OF_SERVICE" : "DOWN",
+                JsonText.object(
+                        "state",
+                        health.code(),
+                        "detail",
+                        health.describe(),
+                        "height",
+                        ledger.head().height(),
+                        "failingListeners",
+                        listeners.failing()));
+    }
+
+    static LedgerHealth liveness(Ledger ledger) {
+        Health health = ledger.health();
+        return new LedgerHealth(health.isLive() ? "UP" : "DOWN", Map.of("state", health.code()));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
+    static class ForBoot3 {
+        @Bean
+        org.springframework.boot.actuate.health.HealthIndicator ledgerHealthIndicator(
+                Ledger ledger, LedgerListeners listeners) {
+            return () -> of(readiness(ledger, listeners));
+        }
+
+        @Bean
+        org.springframework.boot.actuate.health.HealthIndicator ledgerLivenessHealthIndicator(Ledger ledger) {
+            return () -> of(liveness(ledger));
+        }
+
+        private static org.springframework.boot.actuate.health.Health of(LedgerHealth health) {
+            return org.springframework.boot.actuate.health.Health.status(health.status())
+                    .withDetails(health.details())
+                    .build();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
+    @ConditionalOnMissingClass("org.springframework.boot.actuate.health.HealthIndicator")
+    static class ForBoot4 {
+        @Bean
+        org.springframework.boot.health.contributor.HealthIndicator ledgerHealthIndicator(
+                Ledger ledger, LedgerListeners listeners) {
+            return () -> of(readiness(ledger, listeners));
+        }
+
+        @Bean
+        org.springframework.boot.health.contributor.HealthIndicator ledgerLivenessHealthIndicator(Ledger ledger) {
+            return () -> of(liveness(ledger));
+        }
+
+        private static org.springframework.boot.health.contributor.Health of(LedgerHealth health) {
+            return org.springframework.boot.health.contributor.Health.status(health.status())
+                    .withDetails(health.details())
+                    .build();
+        }
+    }
+}

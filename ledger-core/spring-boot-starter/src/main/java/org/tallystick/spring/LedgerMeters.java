@@ -1,0 +1,102 @@
+package org.tallystick.spring;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.SmartLifecycle;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.runtime.SystemRuntime;
+
+/** The node's figures in Micrometer, read every five seconds. Meters come and go with validators, and all go with the node. */
+@ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
+final class LedgerMeters implements SmartLifecycle {
+    private final Ledger ledger;
+    private final LedgerListeners listeners;
+    private final ObjectProvider<MeterRegistry> registries;
+    private final Map<List<?>, Meter> meters = new HashMap<>();
+    private volatile Map<List<?>, Metrics.Series> figures = Map.of();
+    private volatile NodeRuntime timer;
+    private MeterRegistry registry;
+
+    LedgerMeters(Ledger ledger, LedgerListeners listeners, ObjectProvider<MeterRegistry> registries) {
+        this.ledger = ledger;
+        this.listeners = listeners;
+        this.registries = registries;
+    }
+
+    @Override
+    public void start() {
+        registry = registries.getIfUnique();
+        if (registry != null) {
+            timer = new SystemRuntime("tallystick-meters", (thread, thrown) -> {});
+            read();
+        }
+    }
+
+    private void read() {
+        timer.schedule(Duration.ofSeconds(5), this::read);
+        List<Metrics.Series> all = new ArrayList<>(ledger.operations().metrics().series());
+        all.add(new Metrics.Series(
+                "tallystick_listeners_failing",
+                Metrics.MetricType.GAUGE,
+                "Listeners whose last attempt failed",
+                "",
+                Map.of(),
+                listeners.failing().size()));
+        publish(all);
+    }
+
+    private synchronized void publish(List<Metrics.Series> all) {
+        figures = all.stream()
+                .collect(Collectors.toMap(one -> List.of(one.family(), one.suffix(), one.labels()), one -> one));
+        List.copyOf(meters.keySet()).stream()
+                .filter(key -> !figures.containsKey(key))
+                .forEach(key -> registry.remove(meters.remove(key)));
+        figures.forEach((key, one) -> meters.computeIfAbsent(key, same -> register(key, one)));
+    }
+
+    /** Micrometer cannot take a histogram that was counted elsewhere, so its parts are gauges under the same names. */
+    private Meter register(List<?> key, Metrics.Series first) {
+        String name = (first.family().replaceFirst("_total$", "") + first.suffix()).replace('_', '.');
+        Tags tags = Tags.of(first.labels().entrySet().stream()
+                .flatMap(label -> Stream.of(label.getKey(), label.getValue()))
+                .toArray(String[]::new));
+        ToDoubleFunction<LedgerMeters> value =
+                self -> self.figures.getOrDefault(key, first).value();
+        return first.type() == Metrics.MetricType.COUNTER
+                ? FunctionCounter.builder(name, this, value)
+                        .description(first.help())
+                        .tags(tags)
+                        .register(registry)
+                : Gauge.builder(name, this, value)
+                        .description(first.help())
+                        .tags(tags)
+                        .register(registry);
+    }
+
+    @Override
+    public void stop() {
+        timer.close();
+        timer = null;
+        publish(List.of());
+    }
+
+    @Override
+    public boolean isRunning() {
+        return timer != null;
+    }
+}

@@ -1,0 +1,203 @@
+package org.tallystick.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.OverridingClassLoader;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.JsonText;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.node.Setting;
+
+@Timeout(240)
+class StarterTest {
+    @TempDir
+    private Path directory;
+
+    private ApplicationContextRunner host() {
+        JdbcDataSource database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:" + directory.getFileName() + ";DB_CLOSE_DELAY=-1");
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(LedgerAutoConfiguration.class))
+                .withBean(DataSource.class, () -> database)
+                .withBean(DataSourceTransactionManager.class, database)
+                .withBean(JdbcTemplate.class, database)
+                .withPropertyValues(
+                        "tallystick.development=true",
+                        "tallystick.directory=" + directory,
+                        "tallystick.listen=127.0.0.1:0");
+    }
+
+    record Clerk(JdbcTemplate sql, AtomicLong failsAt) {
+        @LedgerEventListener("clerk")
+        void note(Bell.Rung rung) throws IOException {
+            sql.update("insert into notes values (?)", rung.number());
+            if (rung.number() == failsAt.get()) {
+                throw new IOException("after writing");
+            }
+        }
+    }
+
+    @Test
+    void aListenerWritesEachEventOnceThroughFailuresAndRestarts() {
+        AtomicLong failsAt = new AtomicLong(2);
+        ApplicationContextRunner host = host().withBean(Bell.class)
+                .withBean(AtomicLong.class, () -> failsAt)
+                .withBean(Clerk.class);
+        host.run(context -> {
+            JdbcTemplate sql = context.getBean(JdbcTemplate.class);
+            sql.execute("create table notes (number bigint)");
+            Proposal three = context.getBean(Ledger.class)
+                    .governance()
+                    .proposal(new Bell.Ring(1), new Bell.Ring(2), new Bell.Ring(3));
+            context.getBean(AccountClient.class)
+                    .call(new GovernanceContract.Propose(three))
+                    .join()
+                    .resultOrThrow();
+            await().until(() -> context.getBean("ledgerHealthIndicator", HealthIndicator.class)
+                    .health()
+                    .toString()
+                    .matches("UP .*clerk=.*"));
+            assertThat(sql.queryForList("select number from notes", Long.class)).containsExactly(1L);
+        });
+        failsAt.set(0);
+        host.run(context -> await().untilAsserted(() -> {
+            for (String table : List.of("notes", "ledger_bell_rung_events")) {
+                assertThat(context.getBean(JdbcTemplate.class)
+                                .queryForList("select number from " + table + " order by 1", Long.class))
+                        .containsExactly(1L, 2L, 3L);
+            }
+        }));
+    }
+
+    @Test
+    void metersGoWithTheNode() {
+        MeterRegistry registry = new SimpleMeterRegistry();
+        host().withBean(MeterRegistry.class, () -> registry)
+                .run(context -> assertThat(registry.get("tallystick.validator.proposed")
+                                .tag("validator", "developer")
+                                .functionCounter()
+                                .count())
+                        .isZero());
+        assertThat(registry.getMeters()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        listen=30303      | Change tallystick.listen: expected HOST:PORT, not "30303".
+        peers[0]=there    | Change tallystick.peers: expected HOST:PORT, not "there".
+        keepBlocks=5      | Change tallystick.keep-blocks: at least 256 blocks are kept, not 5.
+        gateway.lisen=x:1 | There is no setting tallystick.gateway.lisen; remove it, or write tallystick.gateway.listen.
+        development=false | join a ledger, or set tallystick.development=true for one of your own.
+        """)
+    void aWrongPropertyEndsInOneSentence(String property, String sentence) {
+        host().withPropertyValues("tallystick." + property)
+                .run(context -> assertThat(new LedgerFailureAnalyzer()
+                                .analyze(context.getStartupFailure())
+                                .getAction())
+                        .endsWith(sentence));
+    }
+
+    @Test
+    void editorsKnowEachSetting() throws IOException {
+        List<Object> all = new ArrayList<>(List.of(JsonText.object(
+                "name",
+                "tallystick.enabled",
+                "type",
+                "java.lang.Boolean",
+                "defaultValue",
+                "true",
+                "description",
+                "Whether to open a node.")));
+        Stream.of(Setting.values())
+                .filter(one -> !one.isOfProgram())
+                .forEach(one -> all.add(JsonText.object(
+                        "name",
+                        "tallystick." + one.key(),
+                        "type",
+                        one.key().matches("peers|gateway.*(s|public)")
+                                ? "java.util.List<java.lang.String>"
+                                : "java.lang."
+                                        + (one.preset().matches("true|false")
+                                                ? "Boolean"
+                                                : one.preset().equals("0") ? "Long" : "String"),
+                        "defaultValue",
+                        one.preset().isEmpty() ? null : one.preset(),
+                        "description",
+                        one.meaning() + ".")));
+        Path derived = Files.writeString(
+                Path.of("target/spring-configuration-metadata.json"), JsonText.print(Map.of("properties", all)));
+        assertThat(Path.of("src/main/resources/META-INF").resolve(derived.getFileName()))
+                .hasSameTextualContentAs(derived);
+    }
+
+    /** As DevTools does: the application's classes are loaded anew, the libraries stay. */
+    private WeakReference<ClassLoader> redeploy() throws Exception {
+        ClassLoader loader = new OverridingClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected boolean isEligibleForOverriding(String name) {
+                return name.startsWith(Bell.class.getName());
+            }
+        };
+        host().withClassLoader(loader)
+                .withPropertyValues("tallystick.gateway.listen=127.0.0.1:0")
+                .withUserConfiguration(
+                        loader.loadClass(Bell.class.getName()),
+                        loader.loadClass(Bell.Ear.class.getName()),
+                        loader.loadClass(Bell.Visitor.class.getName()))
+                .run(context ->
+                        assertThat(context.getBean(Callable.class).call()).isEqualTo(7L));
+        return new WeakReference<>(loader);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void twentyRedeploymentsLeaveNoThreadPortFileOrClassLoader() throws Exception {
+        List<WeakReference<ClassLoader>> loaders = new ArrayList<>(List.of(redeploy()));
+        int descriptors = new File("/proc/self/fd").list().length;
+        for (int i = 0; i < 20; i++) {
+            loaders.add(redeploy());
+        }
+        assertThat(new File("/proc/self/fd").list()).hasSizeLessThanOrEqualTo(descriptors);
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("tallystick"));
+        // Spring's caches hold classes softly, and only a lack of memory clears these.
+        assertThatThrownBy(() -> Arrays.fill(new long[Integer.MAX_VALUE - 8], 1))
+                .isInstanceOf(OutOfMemoryError.class);
+        assertThat(loaders)
+                .filteredOn(loader -> loader.get() != null)
+                .as("the JDK keeps the last class whose records it compared")
+                .hasSizeLessThanOrEqualTo(1);
+    }
+}
