@@ -16,13 +16,20 @@
 
   <properties>
     <module.name>org.tallystick.acceptance</module.name>
+    <lint>-Xlint:all,-processing,-serial,-try,-classfile</lint>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-gateway</artifactId>
+      <artifactId>tallystick-node</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client-api</artifactId>
+      <version>7.9.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -293,9 +293,11 @@ class PageIT {
         for (int i = 0; i < 7; i++) {
             page.reload();
             see(page, "meanwhile");
-            millis.add(page.evaluate("Math.round(performance.getEntriesByName('content')[0].startTime)"));
+            millis.add(
+                    page.evaluate(
+                            "['first-contentful-paint', 'content'].map(name => Math.round(performance.getEntriesByName(name)[0]?.startTime))"));
         }
-        System.out.println("Milliseconds until the overview is filled: " + millis);
+        System.out.println("Milliseconds until the first paint and the filled overview: " + millis);
     }
 
     @ParameterizedTest

@@ -38,7 +38,8 @@ class DocumentsTest {
             "backup-and-upgrade.md",
             "change-validators.md",
             "proofs.md");
-    private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern CODE =
+            Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
 
     @TempDir

@@ -1,0 +1,155 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
+import org.tallystick.codec.JsonText;
+import org.tallystick.node.Setting;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.projection.Town;
+import org.yaml.snakeyaml.Yaml;
+
+/** The files of {@code examples/deploy}, as far as they can be checked without an engine or a cluster. */
+class DeployFilesIT {
+    private static final Path DEPLOY = Path.of("../deploy");
+
+    /** The model of Kubernetes, without the place in which it keeps unknown fields. */
+    private static HasMetadata strictly(String yaml) throws IOException {
+        HasMetadata lenient = new KubernetesSerialization().unmarshal(yaml);
+        return new YAMLMapper()
+                .setAnnotationIntrospector(new JacksonAnnotationIntrospector() {
+                    @Override
+                    public Boolean hasAnySetter(Annotated member) {
+                        return false;
+                    }
+                })
+                .readValue(yaml, lenient.getClass());
+    }
+
+    @Test
+    void theManifestsHaveOnlyKnownFieldsAndSettings() throws IOException {
+        String[] documents = Files.readString(DEPLOY.resolve("kubernetes.yaml")).split("\n---\n");
+        for (String document : documents) {
+            strictly(document);
+        }
+        assertThatThrownBy(() -> strictly(documents[1].replace("readOnlyRootFilesystem", "readOnlyRoot")))
+                .hasMessageContaining("Unrecognized field");
+        ((ConfigMap) strictly(documents[0]))
+                .getData()
+                .keySet()
+                .forEach(name -> assertThat(Setting.values()).anyMatch(one -> name.equals("TALLYSTICK_" + one)));
+    }
+
+    record Compose(Map<String, ComposeService> services, Map<String, Object> volumes) {}
+
+    record ComposeService(
+            String image,
+            String pull_policy,
+            boolean read_only,
+            List<String> tmpfs,
+            List<String> cap_drop,
+            List<String> security_opt,
+            String mem_limit,
+            String restart,
+            String stop_grace_period,
+            Map<String, Map<String, String>> depends_on,
+            List<String> volumes,
+            List<String> entrypoint,
+            Map<String, String> environment) {}
+
+    @Test
+    void theComposeFileFoundsALedgerOfFour(@TempDir Path volume) throws Exception {
+        Map<String, Object> file = new Yaml().load(Files.readString(DEPLOY.resolve("compose.yaml")));
+        file.keySet().removeIf(name -> name.startsWith("x-"));
+        Map<String, ComposeService> services =
+                new ObjectMapper().convertValue(file, Compose.class).services();
+        String program =
+                "tallystick() (java=java classpath=\"$0/target/node.jar:$0/target/lib/*\"; . \"$0/launch.sh\")\n";
+        Programs.run(new ProcessBuilder(
+                        "sh",
+                        "-ec",
+                        program
+                                + services.remove("founding")
+                                        .entrypoint()
+                                        .get(2)
+                                        .replace("$$", "$"),
+                        Path.of("../../ledger-core/node").toRealPath().toString())
+                .directory(volume.toFile()));
+        assertThat(services.values())
+                .hasSize(4)
+                .allSatisfy(node -> assertThat(GenesisFile.load(volume.resolve(
+                                        node.environment()
+                                                        .get("TALLYSTICK_DIRECTORY")
+                                                        .replace("/data/", "") + "/genesis.json"))
+                                .validators()
+                                .size())
+                        .isEqualTo(4));
+    }
+
+    @Test
+    void alertsPassTheirTestsAndEveryQueryFindsTheSeriesOfARealNode(@TempDir Path directory) throws Exception {
+        Programs.run(new ProcessBuilder(
+                "promtool", "test", "rules", DEPLOY.resolve("alerts.test.yaml").toString()));
+        List<Metrics.Series> real;
+        try (Ledger ledger =
+                Town.node(directory).service(SqlProjection.embedded(directory)).open()) {
+            real = ledger.operations().metrics().series();
+        }
+        String rules = Files.readString(DEPLOY.resolve("alerts.yaml"));
+        assertThat(real.stream().map(Metrics.Series::family))
+                .containsAll(Pattern.compile("tallystick_\\w+")
+                        .matcher(rules)
+                        .results()
+                        .map(MatchResult::group)
+                        .toList());
+        assertThat(Files.readString(Path.of("../../ledger-core/docs/operating.md")))
+                .contains(Pattern.compile("Tallystick\\w+")
+                        .matcher(rules)
+                        .results()
+                        .map(MatchResult::group)
+                        .toList());
+        List<?> series = real.stream()
+                .map(one -> Map.of(
+                        "values",
+                        "0+1x9",
+                        "series",
+                        one.family()
+                                + one.suffix()
+                                + one.labels().entrySet().stream()
+                                        .map(label -> "," + label.getKey() + "='" + label.getValue() + "'")
+                                        .collect(Collectors.joining("", "{instance='$node'", "}"))))
+                .toList();
+        List<?> queries = new ObjectMapper()
+                .readTree(DEPLOY.resolve("dashboard.json").toFile()).findValuesAsText("expr").stream()
+                        .map(query ->
+                                Map.of("expr", "absent(" + query + ")", "eval_time", "8m", "exp_samples", List.of()))
+                        .toList();
+        assertThat(queries).hasSizeGreaterThan(9);
+        Path test = Files.writeString(
+                directory.resolve("test.yaml"),
+                JsonText.print(Map.of(
+                        "tests",
+                        List.of(Map.of("interval", "1m", "input_series", series, "promql_expr_test", queries)))));
+        Programs.run(new ProcessBuilder("promtool", "test", "rules", test.toString()));
+    }
+}

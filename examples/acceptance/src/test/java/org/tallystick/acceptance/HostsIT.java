@@ -1,0 +1,180 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Builds the projects that the documents show, in an empty directory, from the installed artifacts. */
+class HostsIT {
+    private static final String FOR_TESTS = """
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-devtools</artifactId></dependency>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
+        <dependency><groupId>org.tallystick</groupId><artifactId>tallystick-testkit</artifactId><version>0.1.0-SNAPSHOT</version>
+          <type>pom</type><scope>test</scope></dependency></dependencies>""";
+
+    @TempDir
+    private Path project;
+
+    private String jdk = System.getProperty("java.home");
+    private Process service;
+
+    private void copyFilesOf(String document) throws IOException {
+        Matcher file = Pattern.compile("(?s)\n`([\\w/.]+)`:\n\n```\\w+\n(.*?)```")
+                .matcher(Files.readString(Path.of("../..", document)));
+        while (file.find()) {
+            Files.createDirectories(project.resolve(file.group(1)).getParent());
+            Files.writeString(project.resolve(file.group(1)), file.group(2));
+        }
+    }
+
+    private String maven(String words) throws Exception {
+        ProcessBuilder command = new ProcessBuilder(("mvn -B " + words).split(" ")).directory(project.toFile());
+        command.environment().putAll(Map.of("JAVA_HOME", jdk, "MAVEN_OPTS", "-XX:TieredStopAtLevel=1"));
+        return Programs.run(command);
+    }
+
+    private void start(String... more) throws Exception {
+        stop();
+        ProcessBuilder command = new ProcessBuilder(
+                jdk + "/bin/java",
+                "-XX:+UseG1GC",
+                "-cp",
+                "target/classes:" + Files.readString(project.resolve("classpath")),
+                "example.App",
+                "--server.port=0",
+                "--tallystick.listen=127.0.0.1:0",
+                "--tallystick.gateway.listen=127.0.0.1:0",
+                "--management.endpoints.web.exposure.include=health,prometheus");
+        command.command().addAll(List.of(more));
+        service = command.directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(project.resolve("log").toFile())
+                .start();
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        if (service != null) {
+            service.destroy();
+            service.waitFor();
+        }
+    }
+
+    /** Waits for a pattern in the log; gives the group of its last match. */
+    private String logged(String pattern) throws IOException {
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() ->
+                        assertThat(Files.readString(project.resolve("log"))).containsPattern(pattern));
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(project.resolve("log")))
+                .results()
+                .reduce((one, later) -> later)
+                .map(last -> last.group(last.groupCount()))
+                .orElseThrow();
+    }
+
+    private String ask(String method, String path) throws Exception {
+        URI uri = URI.create("http://127.0.0.1:" + logged("started on port (\\d+)") + "/")
+                .resolve(path);
+        return HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(uri)
+                                .method(method, HttpRequest.BodyPublishers.noBody())
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.16, 17", "4.2.0, 25", "3.5.16, 25", "4.2.0, 17"})
+    void theServiceOfTheReadmeWorks(String boot, String java) throws Exception {
+        jdk = Objects.requireNonNullElseGet(
+                System.getenv("JAVA_" + java + "_HOME"),
+                () -> new File("/usr/lib/jvm")
+                        .listFiles(home -> home.getName().contains("-" + java + "-"))[0].toString());
+        copyFilesOf("README.md");
+        copyFilesOf("ledger-core/docs/spring.md");
+        Files.writeString(
+                project.resolve("pom.xml"),
+                Files.readString(project.resolve("pom.xml"))
+                        .replace("4.2.0", boot)
+                        .replace("</dependencies>", FOR_TESTS));
+        String tests = maven(
+                "test dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=classpath -Dsurefire.runOrder=alphabetical -DargLine=-XX:TieredStopAtLevel=1");
+        assertThat(tests).contains("Tests run: 2, Failures: 0");
+        tests.lines().filter(line -> line.endsWith("in example.PollTest")).forEach(System.out::println);
+
+        start(Files.readAllLines(Path.of("../../ledger-core/docs/spring.md")).stream()
+                .filter(line -> line.startsWith("management."))
+                .map("--"::concat)
+                .toArray(String[]::new));
+        assertThat(ask("POST", "votes/pool")).isEqualTo("1");
+        logged("Final: Voted.choice=pool, votes=1");
+        await().untilAsserted(() -> assertThat(ask("GET", "votes")).isEqualTo("[{\"CHOICE\":\"pool\",\"VOTES\":1}]"));
+        await().untilAsserted(() ->
+                assertThat(ask("GET", "actuator/health/readiness")).contains("\"status\":\"UP\""));
+        assertThat(ask("GET", "actuator/prometheus"))
+                .contains("tallystick_transactions_total", "tallystick_sync_seconds_bucket{");
+        assertThat(ask("GET", logged("gateway is at (\\S+)") + "/v1/contracts/poll/rows/tally"))
+                .contains("pool");
+        Files.writeString(project.resolve("target/classes/changed"), "DevTools restarts the application");
+        logged("(?s)Started App.*Started App");
+        assertThat(ask("POST", "votes/pool")).isEqualTo("2");
+        logged("votes=2");
+        stop();
+        assertThat(Files.readString(project.resolve("log")))
+                .containsOnlyOnce("votes=1")
+                .doesNotContain("Exception");
+        if (boot.startsWith("4") && java.equals("17")) {
+            start("--tallystick.peers=there");
+            logged("Action:\\s+Change tallystick.peers: expected HOST:PORT");
+            measure();
+        }
+    }
+
+    /** In turns, the same application with its node and without. */
+    private void measure() throws Exception {
+        Files.delete(project.resolve("target/classes/example/Votes.class"));
+        Files.writeString(
+                project.resolve("classpath"),
+                Files.readString(project.resolve("classpath")).replace("devtools", "left-out"));
+        for (int turn = 0; turn < 6; turn++) {
+            start("--tallystick.enabled=" + (turn % 2 == 0));
+            String seconds = logged("process running for ([\\d.]+)");
+            String heap = Programs.run(new ProcessBuilder(jdk + "/bin/jcmd", "" + service.pid(), "GC.class_histogram"))
+                    .strip();
+            System.out.println((turn % 2 == 0 ? "With" : "Without") + " a node: started in " + seconds + " s, heap "
+                    + Long.parseLong(heap.substring(heap.lastIndexOf(' ') + 1)) / 1_000_000 + " MB");
+        }
+    }
+
+    @Test
+    void plainJavaAndMicronautNeedNoStarter() throws Exception {
+        copyFilesOf("ledger-core/docs/hosts.md");
+        for (String host : List.of("Plain", "LedgerFactory")) {
+            assertThat(maven("-q compile exec:java -Dexec.mainClass=example." + host))
+                    .contains("Calls become final.");
+        }
+    }
+}

@@ -1,0 +1,37 @@
+# promtool test rules alerts.test.yaml: all is well for ten minutes, then nothing is.
+rule_files: [alerts.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="tallystick"}', values: '1+0x9 0+0x10'}
+      - {series: 'tallystick_quorum', values: '2+0x9 2+0x10'}
+      - {series: 'tallystick_validator_online{validator="assen"}', values: '1+0x9 1+0x10'}
+      - {series: 'tallystick_validator_online{validator="breda"}', values: '1+0x9 0+0x10'}
+      - {series: 'tallystick_ready', values: '1+0x9 0+0x10'}
+      - {series: 'tallystick_health{state="StorageUnavailable"}', values: '_x10 1+0x10'}
+      - {series: 'tallystick_store_damaged_records', values: '0+0x9 3+0x10'}
+      - {series: 'tallystick_versions_missing', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_clock_ahead_seconds', values: '0+0x9 -600+0x10'}
+      - {series: 'tallystick_projection_lag_seconds', values: '1+0x9 90+0x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TallystickQuorumLost"}'}
+          - {value: 1, labels: '{alertname="TallystickDiskUnavailable"}'}
+          - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TallystickNodeDown"}'}
+          - {value: 1, labels: '{alertname="TallystickValidatorOffline"}'}
+          - {value: 1, labels: '{alertname="TallystickQuorumLost"}'}
+          - {value: 1, labels: '{alertname="TallystickNotReady"}'}
+          - {value: 1, labels: '{alertname="TallystickDiskUnavailable"}'}
+          - {value: 1, labels: '{alertname="TallystickStoreDamaged"}'}
+          - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
+          - {value: 1, labels: '{alertname="TallystickClockWrong"}'}
+          - {value: 1, labels: '{alertname="TallystickDatabaseBehind"}'}

@@ -1,0 +1,48 @@
+groups:
+  - name: tallystick
+    rules:
+      - alert: TallystickNodeDown
+        expr: up{job="tallystick"} == 0
+        for: 2m
+        labels: {severity: page}
+        annotations: {summary: "The node does not answer", runbook: "operating.md#a-node-is-gone"}
+      - alert: TallystickValidatorOffline
+        expr: tallystick_validator_online == 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "Validator {{ $labels.validator }} is offline", runbook: "operating.md#a-node-is-gone"}
+      - alert: TallystickQuorumLost
+        expr: sum without (validator) (tallystick_validator_online) < tallystick_quorum
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "Too few validators are online", runbook: "operating.md#a-quorum-is-lost"}
+      - alert: TallystickNotReady
+        expr: tallystick_ready == 0
+        for: 5m
+        labels: {severity: page}
+        annotations: {summary: "Calls cannot become final at this node", runbook: "operating.md#first"}
+      - alert: TallystickDiskUnavailable
+        expr: tallystick_health{state="StorageUnavailable"} == 1
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "The disk is full or failing", runbook: "operating.md#a-disk-is-full"}
+      - alert: TallystickStoreDamaged
+        expr: tallystick_store_damaged_records > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "The store has damage that peers did not mend", runbook: "operating.md#a-disk-is-full"}
+      - alert: TallystickVersionMissing
+        expr: tallystick_versions_missing > 0 or tallystick_health{state=~"Version.*"} == 1
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "The node lacks a released version", runbook: "operating.md#a-version-does-not-start"}
+      - alert: TallystickClockWrong
+        expr: abs(tallystick_clock_ahead_seconds) > 5
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "The clock differs from the ledger's time", runbook: "operating.md#the-clock-is-wrong"}
+      - alert: TallystickDatabaseBehind
+        expr: tallystick_projection_lag_seconds > 60
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "The lists are out of date", runbook: "operating.md#the-database-is-behind"}

@@ -1,0 +1,10 @@
+#!/bin/sh
+# Upgrades four nodes one by one from an earlier commit to this tree: sh examples/rolling-upgrade.sh [COMMIT], by default HEAD~1
+set -eu
+cd "$(dirname "$0")/.."
+old=$(mktemp -d)
+trap 'rm -rf "$old"' EXIT
+git archive "${1:-HEAD~1}" | tar -x -C "$old"
+(cd "$old" && mvn -q -B -Dquick -DskipTests -pl examples -am package)
+mvn -B -Dquick -pl ledger-core/node -am -Dtest=RollingUpgradeIT -Dsurefire.failIfNoSpecifiedTests=false \
+    -Dtallystick.previous="$old/examples/target/lib/*" package
