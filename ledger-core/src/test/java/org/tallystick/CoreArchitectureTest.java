@@ -39,7 +39,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus",
         "api,      model codec files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
-                + " internal.repair",
+                + " internal.repair internal.attachment",
     })
     void packageDependsOnlyOnThoseBelowIt(String name, String below) {
         String allowed = below.isEmpty() ? name : name + " " + below;
@@ -59,6 +59,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     @CsvSource({
         "index,     ''",
         "state,     ''",
+        "attachment, ''",
         "trie,      state",
         "execution, state trie",
         "lifecycle, execution",

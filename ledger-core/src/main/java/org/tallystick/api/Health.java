@@ -34,6 +34,7 @@ public sealed interface Health {
      * @param clock what is wrong with a clock, if the host's differs from the ledger's time by more than 5 s
      * @param lacks versions that the governors have released and this node does not have; it stops when one comes into force
      * @param projection its lag, when it has failed or has been behind for 5 s
+     * @param attachments what the node fails to do with attachments, if anything
      */
     record Running(
             Role role,
@@ -41,16 +42,17 @@ public sealed interface Health {
             StoreDamage damage,
             Optional<ClockDifference> clock,
             List<MissingVersion> lacks,
-            Optional<Projection.Lag> projection)
+            Optional<Projection.Lag> projection,
+            Optional<String> attachments)
             implements Health {
-        /** Of a node whose projection, if any, keeps up. */
+        /** Of a node whose services, if any, keep up. */
         public Running(
                 Role role,
                 List<String> missing,
                 StoreDamage damage,
                 Optional<ClockDifference> clock,
                 List<MissingVersion> lacks) {
-            this(role, missing, damage, clock, lacks, Optional.empty());
+            this(role, missing, damage, clock, lacks, Optional.empty(), Optional.empty());
         }
 
         /** What needs an operator's attention although the ledger works, each with its remedy. */
@@ -65,6 +67,7 @@ public sealed interface Health {
             clock.ifPresent(difference -> all.add(difference.suggestion()));
             lacks.forEach(version -> all.add(version.suggestion()));
             projection.ifPresent(lag -> all.add(lag.suggestion()));
+            attachments.ifPresent(all::add);
             return all;
         }
 
@@ -141,7 +144,15 @@ public sealed interface Health {
         return this instanceof Running;
     }
 
-    /** Whether the node runs or can resume by itself; else it needs a restart. */
+    /** Whether a restart alone can help, which is when a liveness probe should fail. */
+    default boolean needsRestart() {
+        return this instanceof Closed
+                || (this instanceof Failed failed
+                        && (failed.failure() instanceof Failure.Internal
+                                || failed.failure() instanceof Failure.StorageFailed));
+    }
+
+    /** Whether the node runs or can resume by itself. */
     default boolean isLive() {
         return !(this instanceof Failed || this instanceof Closed);
     }

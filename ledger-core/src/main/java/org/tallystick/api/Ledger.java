@@ -137,6 +137,17 @@ public interface Ledger extends AutoCloseable {
     /** Schemas, all entries, and the changes of each block. */
     LedgerState state();
 
+    /**
+     * The personal data beside the ledger.
+     *
+     * @throws LedgerException when the node was opened without {@link LedgerBuilder#attachments}, or is closed
+     */
+    default LedgerAttachments attachments() {
+        return service(LedgerAttachments.class)
+                .orElseThrow(() -> new LedgerException(
+                        "this node is closed, or has no store for attachments; see LedgerBuilder.attachments"));
+    }
+
     /** The first of this node's services that has a type. */
     <S extends LedgerService> Optional<S> service(Class<S> type);
 

@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.attachment.AttachmentService;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
@@ -19,6 +23,8 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.OwnThread;
 import org.tallystick.spi.runtime.SystemRuntime;
+import org.tallystick.spi.storage.AttachmentStore;
+import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 
@@ -30,6 +36,8 @@ public final class LedgerBuilder {
     private final List<Contract<?>> contracts = new ArrayList<>();
     private final List<Signer> furtherKeys = new ArrayList<>();
     private final List<LedgerService> services = new ArrayList<>();
+    private Optional<Supplier<LedgerService>> attachments = Optional.empty();
+    private Consumer<AttachmentRecords.ErasureOrder> onErased = order -> {};
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
@@ -84,9 +92,26 @@ public final class LedgerBuilder {
     }
 
     /** Adds a contract of the application, or another version of one. The genesis and the governors' releases say which run.
-     * Built in are {@code access}, {@code accounts}, {@code governance}, {@code members}, {@code registry} and {@code token}. */
+     * Built in are {@code access}, {@code accounts}, {@code attachments}, {@code governance}, {@code members}, {@code registry} and {@code token}. */
     public LedgerBuilder contract(Contract<?> value) {
         contracts.add(Objects.requireNonNull(value, "contract"));
+        return this;
+    }
+
+    /** Where this node keeps attachments and their root key. Without this call it can neither hold nor read any. */
+    public LedgerBuilder attachments(AttachmentStore store, KeyVault vault) {
+        Objects.requireNonNull(store, "store");
+        Objects.requireNonNull(vault, "vault");
+        attachments = Optional.of(() -> new AttachmentService(store, vault, identity.nodeKey(), onErased));
+        return this;
+    }
+
+    /**
+     * Adds a listener that deletes what the application has derived from erased attachments. It gets each order of the ledger, again after each
+     * start, in order, on a thread of its own. While it throws it is called again each second, and the node withholds its word.
+     */
+    public LedgerBuilder onErased(Consumer<AttachmentRecords.ErasureOrder> listener) {
+        onErased = onErased.andThen(listener);
         return this;
     }
 
@@ -175,7 +200,8 @@ public final class LedgerBuilder {
                         retention,
                         onStoreDamage,
                         onHealthChange,
-                        services,
+                        Stream.concat(services.stream(), attachments.stream().map(Supplier::get))
+                                .toList(),
                         true)));
     }
 

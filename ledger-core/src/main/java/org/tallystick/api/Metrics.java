@@ -23,6 +23,7 @@ import java.util.function.ToLongFunction;
  * @param sync of each commit of final blocks to the disk
  * @param storeBytes on the disk; 0 while the store is unavailable
  * @param projection what the projection lacks, if the node has one
+ * @param attachments what the node holds, if it has a store for them
  */
 public record Metrics(
         Health health,
@@ -38,7 +39,8 @@ public record Metrics(
         Durations execution,
         Durations sync,
         long storeBytes,
-        Optional<Projection.Lag> projection) {
+        Optional<Projection.Lag> projection,
+        Optional<LedgerAttachments.AttachmentUsage> attachments) {
 
     /**
      * What a validator contributes, as this node sees it.
@@ -112,6 +114,7 @@ public record Metrics(
         histogram(all, "verification", "Time to verify a batch of signatures", verification);
         histogram(all, "execution", "Time to execute a block", execution);
         histogram(all, "sync", "Time to commit final blocks to the disk", sync);
+        attachments.ifPresent(usage -> attachments(all, usage));
         projection.ifPresent(lag -> {
             all.add(one("projection_lag_blocks", "Final blocks that the database lacks", lag.blocks()));
             all.add(one(
@@ -151,5 +154,17 @@ public record Metrics(
         }
         all.add(new Series(family, MetricType.HISTOGRAM, help, "_sum", Map.of(), durations.seconds()));
         all.add(new Series(family, MetricType.HISTOGRAM, help, "_count", Map.of(), count));
+    }
+
+    private static void attachments(List<Series> all, LedgerAttachments.AttachmentUsage usage) {
+        all.add(one("attachments", "Attachments held", usage.count()));
+        all.add(one("attachments_bytes", "Size of the attachments", usage.bytes()));
+        all.add(one("attachments_unnamed", "Attachments that no final call names", usage.unnamed()));
+        all.add(one(
+                "attachments_unnamed_age_seconds",
+                "Age of the oldest of them",
+                usage.oldestUnnamed().toSeconds()));
+        all.add(one("attachments_missing", "Attachments still to be fetched", usage.missing()));
+        all.add(one("attachments_open_orders", "Erasure orders not carried out yet", usage.openOrders()));
     }
 }

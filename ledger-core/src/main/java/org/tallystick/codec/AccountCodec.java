@@ -1,6 +1,8 @@
 package org.tallystick.codec;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -57,5 +59,12 @@ public final class AccountCodec {
         int threshold = in.u8("threshold");
         List<AccountId> delegates = in.list(in.u8("number of delegates"), one -> new AccountId(one.hash("delegate")));
         return in.part("account", one -> new AccountRecord(keys, threshold, delegates));
+    }
+
+    /** Whether some keys suffice to sign for an account, which has a record or else only its first key. */
+    public static boolean areKeysOf(AccountId account, Optional<AccountRecord> record, Set<PublicKey> keys) {
+        return record.map(has -> has.keys().containsAll(keys) && keys.size() >= has.threshold())
+                .orElseGet(
+                        () -> keys.size() == 1 && idOf(keys.iterator().next()).equals(account));
     }
 }

@@ -280,4 +280,18 @@ public final class ContractRecords {
         return Bytes.wrap(
                 SigningDomain.STATEMENT.message(ledger, out.hash(account.hash()).toArray()));
     }
+
+    /** The attachments in a call, each with the personal record that its field is declared to hold. */
+    public List<Map.Entry<Attachment<?>, Class<?>>> attachments(Call<?> call) {
+        if (classes.attached().isEmpty()) {
+            return List.of();
+        }
+        List<Map.Entry<Attachment<?>, Class<?>>> found = new ArrayList<>();
+        Attachment.find(
+                call,
+                new FieldType.Variant(
+                        schema.calls().stream().map(Operation::type).toList()),
+                (one, type) -> found.add(Map.entry(one, classes.attached().get(type))));
+        return found;
+    }
 }

@@ -65,6 +65,8 @@ final class RecordClasses implements Binding {
     private final Map<String, Class<?>> classes = new HashMap<>();
     private final Map<String, RecordType> records = new HashMap<>();
     private final Map<Class<?>, String> names = new HashMap<>();
+    private final Map<String, Class<?>> attached = new HashMap<>(); // by the name of Attachment<…>
+    private boolean besideLedger;
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
 
     /** A type where it stands, with what the variables in it stand for. */
@@ -113,7 +115,9 @@ final class RecordClasses implements Binding {
         } else if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
             AnnotatedType[] arguments = ((AnnotatedParameterizedType) place.type()).getAnnotatedActualTypeArguments();
             Place first = new Place(arguments[0], place.variables());
-            if (raw == Optional.class) {
+            if (raw == Attachment.class && first.type().getType() instanceof Class<?> personal) {
+                return attachment(personal, use);
+            } else if (raw == Optional.class) {
                 return new FieldType.Maybe(of(first, use));
             } else if (raw == List.class) {
                 return new FieldType.Sequence(of(first, use), limit(place, MaxItems.class, use));
@@ -175,6 +179,10 @@ final class RecordClasses implements Binding {
     private RecordType record(Class<?> type, Map<TypeVariable<?>, Place> variables, Use use) {
         if (!type.isRecord()) {
             throw unknown(type, use);
+        } else if (type.isAnnotationPresent(Personal.class) && !besideLedger) {
+            throw new IllegalArgumentException(
+                    use.path() + " is @Personal and must not stand on the ledger; write Attachment<"
+                            + type.getSimpleName() + "> in the call, and keep its commitment");
         }
         List<RecordType.Field> fields = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
@@ -291,9 +299,11 @@ final class RecordClasses implements Binding {
     @Override
     public MethodHandle constructor(RecordType type) {
         Class<?> record = classes.get(type.name());
-        Class<?>[] parameters = Arrays.stream(record.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new);
+        Class<?>[] parameters = record == Attachment.class
+                ? new Class<?>[] {Deposit.class}
+                : Arrays.stream(record.getRecordComponents())
+                        .map(RecordComponent::getType)
+                        .toArray(Class<?>[]::new);
         try {
             var constructor = record.getDeclaredConstructor(parameters);
             constructor.setAccessible(true);
@@ -305,12 +315,15 @@ final class RecordClasses implements Binding {
 
     @Override
     public MethodHandle accessor(RecordType type, int field) {
-        var accessor = classes.get(type.name()).getRecordComponents()[field].getAccessor();
+        Class<?> record = classes.get(type.name());
         try {
+            var accessor = record == Attachment.class
+                    ? record.getMethod("deposit")
+                    : record.getRecordComponents()[field].getAccessor();
             accessor.setAccessible(true);
             return MethodHandles.lookup().unreflect(accessor);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new IllegalArgumentException(accessor + " must be public, or its package open", e);
+            throw new IllegalArgumentException(record.getName() + " must be public, or its package open", e);
         }
     }
 
@@ -322,5 +335,28 @@ final class RecordClasses implements Binding {
     @Override
     public String nameOf(Object value) {
         return names.getOrDefault(value.getClass(), value.getClass().getName());
+    }
+
+    private RecordType attachment(Class<?> personal, Use use) {
+        PersonalCodec.of(personal);
+        String name = "Attachment<" + personal.getSimpleName() + ">";
+        register(personal.getSimpleName(), personal);
+        register(name, Attachment.class);
+        attached.put(name, personal);
+        return new RecordType(
+                name,
+                List.of(new RecordType.Field(
+                        "deposit", record(Deposit.class, Map.of(), use.in("deposit")), false, Optional.empty())));
+    }
+
+    /** The personal records, by the name of the type that holds each. */
+    Map<String, Class<?>> attached() {
+        return attached;
+    }
+
+    /** The type of a field of a personal record, in which others may be nested. */
+    FieldType ofPersonal(RecordComponent component) {
+        besideLedger = true;
+        return of(new Place(component.getAnnotatedType(), Map.of()), new Use(component.getName(), false, 1));
     }
 }

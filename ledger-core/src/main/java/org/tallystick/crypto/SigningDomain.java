@@ -22,7 +22,11 @@ public enum SigningDomain {
     /** A statement for a contract: followed by contract, record and account. */
     STATEMENT("tallystick/state"),
     /** A reader that signs in at a gateway. */
-    READER("tallystick/read1");
+    READER("tallystick/read1"),
+    /** A node that holds an attachment. */
+    CUSTODY("tallystick/holds"),
+    /** An account that reads an attachment through a node that does not hold it. */
+    READING("tallystick/fetch");
 
     @SuppressWarnings("ImmutableEnumChecker") // never leaves this class
     private final byte[] tag;

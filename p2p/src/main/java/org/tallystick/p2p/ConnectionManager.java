@@ -116,6 +116,7 @@ final class ConnectionManager implements ConnectionEvents {
             case STATUS -> deliver(from, MessageKind.STATUS, body);
             case SYNC_REQUEST -> deliver(from, MessageKind.SYNC_REQUEST, body);
             case SYNC_RESPONSE -> deliver(from, MessageKind.SYNC_RESPONSE, body);
+            case ATTACHMENT -> deliver(from, MessageKind.ATTACHMENT, body);
             case RELAY -> relays.onRelay(from, body);
             case RELAYED -> relays.onRelayed(from, body);
             case UNREACHABLE -> relays.onUnreachable(from, body);

@@ -18,6 +18,7 @@ enum FrameType {
     RELAY(20, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.URGENT),
     RELAYED(21, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.URGENT),
     UNREACHABLE(22, 64, SendPriority.PROMPT),
+    ATTACHMENT(23, Frames.withPayload(MessageKind.ATTACHMENT.maxBytes()), SendPriority.BULK),
     ANNOUNCE(32, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     REQUEST(33, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     MISSING(34, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
@@ -66,6 +67,7 @@ enum FrameType {
             case STATUS -> STATUS;
             case SYNC_REQUEST -> SYNC_REQUEST;
             case SYNC_RESPONSE -> SYNC_RESPONSE;
+            case ATTACHMENT -> ATTACHMENT;
         };
     }
 

@@ -7,15 +7,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 import org.tallystick.proof.Claim;
+import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
@@ -37,7 +42,8 @@ final class PlainWords {
         lines.add("Proven, on the ledger \"" + genesis.network() + "\" ("
                 + verified.checkpoint().chainId() + "):");
         block(proof.subject(), verified.subject());
-        proof.claims().forEach(this::claim);
+        ErasureReceipts.in(verified)
+                .ifPresentOrElse(this::erasure, () -> proof.claims().forEach(this::claim));
         BlockHeader attested = proof.attested();
         if (proof.ancestor().isPresent()) {
             lines.add("- That block lies below block " + attested.height() + ", " + verified.attested() + ", of "
@@ -49,6 +55,33 @@ final class PlainWords {
 
     private void block(BlockHeader header, Hash hash) {
         lines.add("- Block " + header.height() + ", " + hash + ", of " + time(header.timestamp()) + ", is final.");
+    }
+
+    private void erasure(ErasureReceipt receipt) {
+        ErasureOrder order = receipt.order();
+        lines.add(
+                0,
+                receipt.missing().isEmpty()
+                        ? "Every organisation that kept this data has signed that it has erased it."
+                        : "This data had to be erased, but not everyone has signed for that. Still missing: "
+                                + receipt.missing().stream()
+                                        .map(Custodian::organisation)
+                                        .collect(Collectors.joining(", "))
+                                + ".");
+        lines.add(1, "This proves what they declared. It cannot prove that nobody kept a copy.");
+        String by = switch (order.cause()) {
+            case ORGANISATION -> "by the responsible organisation";
+            case RETENTION -> "because the time to keep it was over";
+            case MAJORITY -> "by a majority of the governors";
+        };
+        lines.add("- Erasure order " + order.number() + " was given on " + order.at() + " " + by + ", for:");
+        order.commitments().forEach(commitment -> lines.add("    " + commitment));
+        receipt.words()
+                .forEach(one -> lines.add("- " + one.holder().organisation() + " (node "
+                        + new NodeId(one.holder().node()).shortHex() + ") "
+                        + one.word()
+                                .map(word -> "signed on " + word.at() + ".")
+                                .orElse("had not signed by that block.")));
     }
 
     private void claim(Claim claim) {

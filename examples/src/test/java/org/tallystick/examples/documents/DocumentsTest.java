@@ -23,6 +23,7 @@ class DocumentsTest {
             "../../README.md",
             "quickstart.md",
             "look.md",
+            "attachments.md",
             "sql.md",
             "writing-a-contract.md",
             "accounts.md",

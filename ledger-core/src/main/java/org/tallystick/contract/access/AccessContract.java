@@ -56,6 +56,7 @@ public final class AccessContract extends RecordContract {
             ID.name(),
             GovernanceContract.ID.name(),
             AccountsContract.ID.name(),
+            "attachments",
             Genesis.MEMBERS_CONTRACT.name(),
             Genesis.REGISTRY_CONTRACT.name());
 

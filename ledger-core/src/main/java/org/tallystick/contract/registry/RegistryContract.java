@@ -43,7 +43,7 @@ public final class RegistryContract extends RecordContract {
     /** Nodes read the state of these themselves, so they change only with the protocol. */
     private static final List<String> FROM_GENESIS = List.of("governance", "members", "registry");
 
-    private static final List<String> ADDED_ONCE = List.of("access", "accounts");
+    private static final List<String> ADDED_ONCE = List.of("access", "accounts", "attachments");
 
     /** Takes back a release that is not in force yet; only in a proposal. */
     @Label(in = "en", value = "Cancel the coming version of {name}.")

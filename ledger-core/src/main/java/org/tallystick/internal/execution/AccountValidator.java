@@ -9,6 +9,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
@@ -120,6 +121,9 @@ public final class AccountValidator {
                 || BuiltInContracts.ACCOUNTS.isObjection(
                         body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get))
                 || GovernanceState.governance(governance).find(body.sender()).isPresent()
+                || (body.contract().equals(AttachmentsContract.ID)
+                        && MembersState.directory(state.of(MembersContract.ID)).nodes().stream()
+                                .anyMatch(node -> AccountCodec.idOf(node.key()).equals(body.sender())))
                 || (body.contract().equals(RegistryContract.ID)
                         && GovernanceState.decided(governance)
                                 .flatMap(config -> RegistryState.votingKey(config.validators(), body.sender()))

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
@@ -14,9 +15,10 @@ import org.tallystick.contract.token.TokenContract;
 public final class BuiltInContracts {
     static final AccessContract ACCESS = new AccessContract();
     static final AccountsContract ACCOUNTS = new AccountsContract();
+    static final AttachmentsContract ATTACHMENTS = new AttachmentsContract();
 
     private static final List<RecordContract> SHARED =
-            List.of(ACCESS, ACCOUNTS, new MembersContract(), new RegistryContract(), new TokenContract());
+            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, new MembersContract(), new RegistryContract(), new TokenContract());
 
     private BuiltInContracts() {}
 

@@ -9,11 +9,14 @@ import java.util.Optional;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
+import org.tallystick.contract.Personal;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateReader;
@@ -21,6 +24,8 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.SystemContext;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
@@ -82,11 +87,15 @@ final class ContractCallContext implements SystemContext {
 
     /** Of a call that the governors make; it shares all that counts with the one in which they make it. */
     private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state) {
+        this(caller, contract, state, GovernanceContract.ACCOUNT);
+    }
+
+    private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state, AccountId sender) {
         this.id = caller.id;
         this.contracts = caller.contracts;
         this.transaction = caller.transaction;
         this.contract = contract;
-        this.sender = GovernanceContract.ACCOUNT;
+        this.sender = sender;
         this.caller = Optional.of(caller);
         this.parent = caller.parent;
         this.timestamp = caller.timestamp;
@@ -116,6 +125,16 @@ final class ContractCallContext implements SystemContext {
             throw e;
         }
         state.merge(together);
+    }
+
+    /** Enters an attachment of this call in the register, which checks its custody. */
+    void register(Deposit deposit, Class<?> personal) throws ContractRevert {
+        Call<?> call = new AttachmentRecords.Register(
+                deposit,
+                personal.getSimpleName(),
+                personal.getAnnotation(Personal.class).value());
+        new ContractCallContext(this, AttachmentsContract.ID, state, sender)
+                .run(BuiltInContracts.ATTACHMENTS.records().encode(call));
     }
 
     private void run(Bytes call) throws ContractRevert {

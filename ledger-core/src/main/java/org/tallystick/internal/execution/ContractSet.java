@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
@@ -103,6 +104,13 @@ public record ContractSet(
             throw new ContractRevert(rejection.code(), "the call cannot be read");
         }
         context.requireRunning(decoded);
+        if (decoded instanceof Call<?> typed && contract instanceof RecordContract records) {
+            var attached = records.records().attachments(typed);
+            for (int i = 0; i < attached.size(); i++) {
+                context.register(
+                        attached.get(i).getKey().deposit(), attached.get(i).getValue());
+            }
+        }
         return contract.execute(decoded, context);
     }
 }

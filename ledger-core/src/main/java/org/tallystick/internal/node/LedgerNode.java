@@ -27,7 +27,6 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
-import org.tallystick.api.Projection;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.QueryResult;
@@ -52,6 +51,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.attachment.AttachmentLink;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractFingerprint;
@@ -69,10 +69,11 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 
 /** The ledger that the application sees; delegates to the node that runs now. */
-final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
+final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, AttachmentLink {
     private final NodeSupervisor owner;
     private final AccountLanes lanes;
     private final NodeState state;
@@ -323,7 +324,17 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public Metrics metrics() {
-        return owner.meters().read(node(), health(), service(Projection.class).map(Projection::lag));
+        return owner.meters().read(node(), this);
+    }
+
+    @Override
+    public boolean sendAttachment(NodeId to, byte[] payload) {
+        return node().outlet().send(to, MessageKind.ATTACHMENT, payload);
+    }
+
+    @Override
+    public long finalTransactions() {
+        return owner.meters().transactions.get();
     }
 
     private static void requireHeight(long height) {

@@ -14,6 +14,7 @@ import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.attachment.AttachmentService;
 import org.tallystick.internal.block.BlockBuilder;
 import org.tallystick.internal.block.BlockCommitter;
 import org.tallystick.internal.block.BlockProcessor;
@@ -327,6 +328,8 @@ public final class NodeFactory {
                 evidence,
                 health,
                 compactor,
+                (from, payload) ->
+                        owner.service(AttachmentService.class).ifPresent(service -> service.received(from, payload)),
                 runtime::nanoTime);
     }
 

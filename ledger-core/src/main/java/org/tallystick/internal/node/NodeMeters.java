@@ -5,11 +5,12 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.crypto.SignatureCheck;
@@ -31,7 +32,7 @@ final class NodeMeters {
     final DurationMeter execution;
     final DurationMeter sync;
     private final DurationMeter verification;
-    private final AtomicLong transactions = new AtomicLong();
+    final AtomicLong transactions = new AtomicLong();
     private final Map<PublicKey, Long> proposed = new ConcurrentHashMap<>();
     private final Map<PublicKey, Long> signed = new ConcurrentHashMap<>();
 
@@ -69,7 +70,8 @@ final class NodeMeters {
                 .forEach(index -> signed.merge(validators.get(index).key(), 1L, Long::sum));
     }
 
-    Metrics read(NodeParts node, Health health, Optional<Projection.Lag> lag) {
+    Metrics read(NodeParts node, Ledger ledger) {
+        Health health = ledger.health();
         BlockState head = node.chain().head();
         ValidatorSet validators = head.outlook().config().validators();
         BitSet present = health.isLive() ? node.health().present(validators) : new BitSet();
@@ -101,7 +103,8 @@ final class NodeMeters {
                 execution.read(),
                 sync.read(),
                 size(node.store()),
-                lag);
+                ledger.service(Projection.class).map(Projection::lag),
+                ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
     }
 
     private static long size(LedgerStore store) {

@@ -20,6 +20,7 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.internal.attachment.AttachmentService;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreDamageTracker;
@@ -295,7 +296,14 @@ public final class NodeSupervisor {
         Optional<Projection.Lag> lag = service(Projection.class)
                 .map(Projection::lag)
                 .filter(one -> one.problem().isPresent() || one.time().toSeconds() >= 5);
-        return new Health.Running(now.role(), now.missing(), now.damage(), now.clock(), now.lacks(), lag);
+        return new Health.Running(
+                now.role(),
+                now.missing(),
+                now.damage(),
+                now.clock(),
+                now.lacks(),
+                lag,
+                service(AttachmentService.class).flatMap(AttachmentService::problem));
     }
 
     /** Whether another node is to replace the current one. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ final class PeerMessageRouter implements NetworkListener {
     private final PeerNetwork outlet;
     private final EvidencePool evidence;
     private final HealthMonitor health;
+    private final BiConsumer<NodeId, byte[]> attachments;
     private final ConsensusMessageReceiver messages;
     private final Map<NodeId, AtomicLong> waitingBytes = new ConcurrentHashMap<>();
     private final List<NodeId> early = new ArrayList<>(); // guarded by itself
@@ -68,7 +70,9 @@ final class PeerMessageRouter implements NetworkListener {
             EvidencePool evidence,
             HealthMonitor health,
             CompactSender compactor,
+            BiConsumer<NodeId, byte[]> attachments,
             LongSupplier nanoTime) {
+        this.attachments = attachments;
         this.lifeCycle = lifeCycle;
         this.tree = tree;
         this.mempool = mempool;
@@ -138,6 +142,7 @@ final class PeerMessageRouter implements NetworkListener {
                 syncer.presence().heard(from);
                 messages.received(from, payload);
             }
+            case ATTACHMENT -> attachments.accept(from, payload);
             case STATUS -> syncer.status(from, payload);
             case SYNC_REQUEST -> server.request(from, payload);
             case SYNC_RESPONSE -> fetcher.response(from, payload, () -> syncer.response(from, payload));

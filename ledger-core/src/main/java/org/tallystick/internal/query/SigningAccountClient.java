@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
@@ -48,7 +49,14 @@ public record SigningAccountClient(
     @Override
     public <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor) {
         ContractRecords records = ledger.records(call.getClass());
-        return call(records.id(), records.encode(call), validFor)
+        var attached = records.attachments(call);
+        Supplier<CompletableFuture<SubmitResult>> send = () -> call(records.id(), records.encode(call), validFor);
+        return (attached.isEmpty()
+                        ? send.get()
+                        : CompletableFuture.allOf(attached.stream()
+                                        .map(one -> ledger.attachments().deposit(id, one.getKey()))
+                                        .toArray(CompletableFuture<?>[]::new))
+                                .thenCompose(deposited -> send.get()))
                 .thenApply(result -> new CallResult<>(result, call, records, ledger::records));
     }
 

@@ -9,7 +9,9 @@ public enum MessageKind {
     /** A request for blocks or other stored data. */
     SYNC_REQUEST(4 << 10),
     /** The answer to one. */
-    SYNC_RESPONSE(34 << 20);
+    SYNC_RESPONSE(34 << 20),
+    /** A request about an attachment, or a sealed answer. Goes after consensus. */
+    ATTACHMENT(68 << 10);
 
     private final int maxBytes;
 

@@ -1,0 +1,31 @@
+package org.tallystick.examples.claims;
+
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateMap;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** Parents claim school costs with a bill. The amount is on the ledger; the bill is beside it. */
+public final class SchoolCosts extends RecordContract {
+    /** Kept under the retention class "benefits". */
+    @Personal("benefits")
+    public record Bill(String child, String iban, Blob scan) {}
+
+    /** Answers with the bill's commitment. */
+    public record Claim(Attachment<Bill> bill, Amount amount) implements Call<Hash> {}
+
+    private final StateMap<Hash, Amount> claims = lookup("claims", Hash.class, Amount.class);
+
+    /** Has no settings. */
+    public SchoolCosts() {
+        super("school-costs", 1);
+        call(Claim.class, (claim, context) -> {
+            claims.put(context, claim.bill().commitment(), claim.amount());
+            return claim.bill().commitment();
+        });
+    }
+}

@@ -1,0 +1,252 @@
+package org.tallystick.examples.claims;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.claims.SchoolCosts.Bill;
+import org.tallystick.examples.claims.SchoolCosts.Claim;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.storage.attachments.FileAttachmentStore;
+import org.tallystick.storage.attachments.FileKeyVault;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+
+/** A closed ledger on sockets and disks: town, neighbour and archive hold bills, the auditor does not. Only the town validates. */
+@Timeout(180)
+public abstract class Holders {
+    protected static final int TOWN = 0;
+    protected static final int NEIGHBOUR = 1;
+    protected static final int ARCHIVE = 2;
+    protected static final int AUDITOR = 3;
+    static final List<String> NAMES = List.of("town", "neighbour", "archive", "auditor");
+    static final PrivateKey GOVERNOR = key(20);
+    static final PrivateKey OFFICER = key(21);
+    static final PrivateKey PARENT = key(22);
+    static final PrivateKey COURT = key(23);
+    static final DataClass BENEFITS = new DataClass("town", "benefits");
+    static final String CHILD = "Saartje Jansen";
+
+    @TempDir
+    protected Path directory;
+
+    protected final Ledger[] nodes = new Ledger[4];
+    private final int[] ports = new Random()
+            .ints(1_000, 10_000, 20_000)
+            .distinct()
+            .filter(Holders::isFree)
+            .limit(4)
+            .toArray();
+
+    private static boolean isFree(int port) {
+        try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static PrivateKey key(int number) {
+        return PrivateKey.fromSeed(Arrays.copyOf(new byte[] {(byte) number}, 32));
+    }
+
+    static AccountId id(PrivateKey key) {
+        return AccountCodec.idOf(key.publicKey());
+    }
+
+    Path home(int node) {
+        return directory.resolve(NAMES.get(node));
+    }
+
+    void open(int node, UnaryOperator<LedgerBuilder> more) {
+        Stream.ofNullable(nodes[node]).forEach(Ledger::close);
+        Genesis genesis = Genesis.builder("claims", BftEngine.NAME, Instant.EPOCH)
+                .validator(new Validator(
+                        "town", key(10).publicKey(), new NodeId(key(TOWN).publicKey())))
+                .closedNetwork()
+                .governance(new Governance(List.of(new Governor("council", id(GOVERNOR), GOVERNOR.publicKey())), 1, 1))
+                .contract(AttachmentsContract.ID, 1)
+                .contract(new SchoolCosts().ref())
+                .build();
+        Path home = home(node);
+        char[] passphrase = "a passphrase".toCharArray();
+        nodes[node] = more.apply(Ledger.builder()
+                        .genesis(genesis)
+                        .identity(Identity.of(key(node), Optional.of(key(10 + node))))
+                        .contract(new SchoolCosts())
+                        .engine(new BftEngine())
+                        .storage(RocksDbStorage.at(home.resolve("store")))
+                        .transport(NettyTransport.listen("127.0.0.1", ports[node])
+                                .bootstrap(IntStream.of(ports)
+                                        .mapToObj(port -> new InetSocketAddress("127.0.0.1", port))
+                                        .toList()))
+                        .attachments(
+                                FileAttachmentStore.at(home.resolve("attachments")),
+                                FileKeyVault.at(home.resolve("vault"), passphrase)))
+                .open();
+    }
+
+    protected void open(int node) {
+        open(node, same -> same);
+    }
+
+    @BeforeEach
+    void found() {
+        open(TOWN);
+        List<Call<?>> calls = new ArrayList<>();
+        for (int node = 1; node < 4; node++) {
+            calls.addAll(List.of(
+                    new MembersContract.AdmitOrganisation(NAMES.get(node)),
+                    new MembersContract.AdmitNode(
+                            NAMES.get(node), new NodeId(key(node).publicKey()))));
+        }
+        Stream.of(OFFICER, PARENT, COURT).forEach(one -> calls.add(new MembersContract.AdmitAccount("town", id(one))));
+        Map.of("controller", OFFICER, "caseworker", OFFICER, "legal-hold", COURT)
+                .forEach((role, one) -> calls.add(new AccessContract.Grant(
+                        new AccessContract.Holder(role, id(one), "town"), AccessContract.Terms.UNLIMITED)));
+        decide(calls.toArray(Call<?>[]::new));
+        AccountClient controller = nodes[TOWN].account(OFFICER);
+        List<PublicKey> nodeKeys = Stream.of(TOWN, NEIGHBOUR, ARCHIVE)
+                .map(node -> key(node).publicKey())
+                .toList();
+        Instant until = nodes[TOWN].now().plus(Duration.ofDays(365));
+        DataClass benefits = new DataClass("town", "benefits");
+        controller.call(new SetClass(benefits, 7 * 365, nodeKeys)).join().resultOrThrow();
+        controller
+                .call(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
+                .join()
+                .resultOrThrow();
+        long height = nodes[TOWN].head().height();
+        open(NEIGHBOUR);
+        open(ARCHIVE);
+        until(() -> Stream.of(nodes)
+                .limit(3)
+                .allMatch(node -> node.peers().size() == 2 && node.head().height() >= height));
+    }
+
+    @AfterEach
+    void close() {
+        Stream.of(nodes).filter(Objects::nonNull).forEach(Ledger::close);
+    }
+
+    protected static void until(Callable<Boolean> condition) {
+        await().atMost(Duration.ofSeconds(60)).until(condition);
+    }
+
+    <R> R call(PrivateKey sender, Call<R> call) {
+        return nodes[TOWN].account(sender).call(call).join().resultOrThrow();
+    }
+
+    void decide(Call<?>... calls) {
+        call(GOVERNOR, new GovernanceContract.Propose(nodes[TOWN].governance().proposal(calls)));
+    }
+
+    static Attachment<Bill> bill(int scanBytes) {
+        return Attachment.of(new Bill(CHILD, "NL00TEST0123456789", Blob.of(Bytes.wrap(new byte[scanBytes]))));
+    }
+
+    /** Returns when all three holders have it. */
+    protected Hash claim(int scanBytes) {
+        Hash commitment = call(PARENT, new Claim(bill(scanBytes), Amount.of(5_000)));
+        until(() -> IntStream.range(0, 3)
+                .allMatch(node -> file(node, commitment).isPresent()
+                        && nodes[node].query(new EntryOf(commitment)).join().isPresent()));
+        return commitment;
+    }
+
+    protected long erase(Hash commitment) {
+        return call(OFFICER, new Erase(List.of(commitment)));
+    }
+
+    Optional<Path> file(int node, Hash commitment) {
+        return Stream.ofNullable(home(node).resolve("attachments").toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(File::toPath)
+                .filter(file -> file.toString().contains(commitment.toHex()))
+                .findFirst();
+    }
+
+    protected void awaitMissing(long order, String... organisations) {
+        until(() -> nodes[TOWN]
+                .query(new ReceiptOf(order))
+                .join()
+                .filter(receipt -> receipt.missing().stream()
+                        .map(Custodian::organisation)
+                        .toList()
+                        .equals(List.of(organisations)))
+                .isPresent());
+    }
+
+    Bill read(int node, Hash commitment) {
+        return nodes[node]
+                .attachments()
+                .read(commitment, id(OFFICER), "assessment", OFFICER)
+                .as(Bill.class);
+    }
+
+    void openAuditor() {
+        long height = nodes[TOWN].head().height();
+        open(AUDITOR);
+        until(() -> nodes[AUDITOR].head().height() >= height
+                && nodes[AUDITOR].peers().size() == nodes[TOWN].peers().size());
+    }
+
+    /** Opens the holders again, with their clocks ahead. */
+    void later(Duration by, int... which) {
+        close();
+        IntStream.of(which).forEach(node -> open(node, builder -> builder.clock(Clock.offset(Clock.systemUTC(), by))));
+    }
+}

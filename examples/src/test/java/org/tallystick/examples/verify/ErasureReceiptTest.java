@@ -1,0 +1,58 @@
+package org.tallystick.examples.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.examples.claims.Holders;
+import org.tallystick.model.Hash;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.Proof;
+
+class ErasureReceiptTest extends Holders {
+    private String check(long order, UnaryOperator<List<Claim>> change) throws IOException {
+        Proof proof = nodes[TOWN].prove(new ReceiptOf(order)).join().resultOrThrow();
+        Path file = Files.write(
+                directory.resolve("receipt"),
+                new Proof(
+                                proof.steps(),
+                                proof.attested(),
+                                proof.certificate(),
+                                proof.ancestor(),
+                                change.apply(proof.claims()))
+                        .toBytes()
+                        .toArray());
+        GenesisFile.save(directory.resolve("genesis.json"), nodes[TOWN].genesis());
+        StringWriter out = new StringWriter();
+        VerifyCommand.run(
+                new PrintWriter(out, true),
+                new PrintWriter(out, true),
+                file.toString(),
+                "--genesis",
+                directory.resolve("genesis.json").toString());
+        return out.toString();
+    }
+
+    @Test
+    void itNamesTheOrderEachWordAndWhoIsMissing() throws IOException {
+        Hash id = claim(0);
+        nodes[ARCHIVE].close();
+        long order = erase(id);
+        awaitMissing(order, "archive");
+        assertThat(check(order, all -> all))
+                .contains("Still missing: archive.", "by the responsible organisation", id.toHex())
+                .containsPattern("neighbour .* signed on");
+        assertThat(check(order, all -> all.subList(0, 1))).doesNotContain("has signed");
+        open(ARCHIVE);
+        awaitMissing(order);
+        assertThat(check(order, all -> all)).startsWith("Every organisation that kept this data has signed");
+    }
+}

@@ -1,0 +1,83 @@
+package org.tallystick.contract;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.SigningDomain;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+import org.tallystick.model.TransactionSignature;
+
+/**
+ * All that the ledger gets of an attachment.
+ *
+ * @param terms whose it is
+ * @param root over its salted fields
+ * @param custody the signatures of nodes that hold it, over {@link #message}
+ */
+public record Deposit(
+        DepositTerms terms, Hash root, @MaxItems(8) List<TransactionSignature> custody) {
+    /** Copies the list. */
+    public Deposit {
+        custody = List.copyOf(custody);
+    }
+
+    /** A retention class: the responsible organisation, and the name that {@link Personal} gives. */
+    public record DataClass(
+            @MaxBytes(64) String organisation, @MaxBytes(32) String name) {}
+
+    /**
+     * Part of the commitment, so that no one can register the same bytes for another person or organisation.
+     *
+     * @param kind the name of the record
+     * @param dataClass under which it is kept
+     * @param subject the person that it is about, who may always read it
+     * @param depositor the only account that may name it in a call
+     * @param replaces the commitment of the version that it rectifies
+     * @param validUntil the last moment at which it can be registered
+     */
+    public record DepositTerms(
+            @MaxBytes(64) String kind,
+            DataClass dataClass,
+            AccountId subject,
+            AccountId depositor,
+            Optional<Hash> replaces,
+            Instant validUntil) {
+        /** SHA-256 of the record's encoding. */
+        public Hash hash() {
+            CanonicalWriter out = new CanonicalWriter(256)
+                    .string("kind", kind, 64)
+                    .string("organisation", dataClass.organisation(), 64)
+                    .string("name", dataClass.name(), 32)
+                    .hash(subject.hash())
+                    .hash(depositor.hash())
+                    .u8(replaces.isPresent() ? 1 : 0);
+            replaces.ifPresent(out::hash);
+            return Sha256.hash(out.i64(validUntil.toEpochMilli()).toArray());
+        }
+    }
+
+    /** The id of the attachment. */
+    public Hash commitment() {
+        return commitment(terms.hash(), root);
+    }
+
+    /** The same from its two parts. */
+    public static Hash commitment(Hash terms, Hash root) {
+        return Sha256.hash(new CanonicalWriter(80)
+                .raw(Bytes.utf8("tallystick/attch"))
+                .hash(terms)
+                .hash(root)
+                .toArray());
+    }
+
+    /** What a node signs to say that it holds the attachment. */
+    public Bytes message(Hash chainId) {
+        return Bytes.wrap(SigningDomain.CUSTODY.message(chainId, commitment()));
+    }
+}

@@ -1,0 +1,406 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.EntriesAbout;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.attachment.AttachmentContent.ChunkSource;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.proof.Disclosure;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.runtime.SystemRuntime;
+import org.tallystick.spi.storage.AttachmentStore;
+import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.spi.storage.StorageException;
+
+/** The attachments of a node, with their threads. */
+public final class AttachmentService implements LedgerAttachments {
+    private static final Logger LOG = LoggerFactory.getLogger(AttachmentService.class);
+    private static final int MAX_WAITING_DEPOSITS = 10_000;
+    private static final int DEPOSIT_THREADS = 4;
+
+    private final AttachmentStore store;
+    private final KeyVault vault;
+    private final PrivateKey key;
+    private final Consumer<ErasureOrder> host;
+    private final BlockingQueue<Runnable> deposits = new LinkedBlockingQueue<>(MAX_WAITING_DEPOSITS);
+    private final Map<String, String> problems = new ConcurrentSkipListMap<>();
+    // Set by start, before the node shows this service to any other thread.
+    private HolderState node;
+    private Depositor depositor;
+    private AttachmentServer server;
+    private HolderDuties duties;
+    private Executor callbacks;
+
+    private interface Work<T> {
+        T run() throws IOException, MalformedException;
+    }
+
+    private interface Round {
+        void run() throws IOException, InterruptedException;
+    }
+
+    public AttachmentService(AttachmentStore store, KeyVault vault, PrivateKey nodeKey, Consumer<ErasureOrder> host) {
+        this.store = store;
+        this.vault = vault;
+        this.key = nodeKey;
+        this.host = host;
+    }
+
+    @Override
+    public void start(Ledger ledger) {
+        NodeRuntime runtime =
+                new SystemRuntime("tallystick-" + ledger.nodeId().shortHex() + "-attachments", (thread, thrown) -> {});
+        try {
+            Map<String, Long> found = store.open();
+            node = new HolderState(
+                    ledger,
+                    key,
+                    runtime,
+                    new SealedFiles(store, vault, found),
+                    new ReadingLog(store, found, ledger::now));
+            duties = new HolderDuties(node, host);
+        } catch (IOException e) {
+            throw new StorageException(
+                    StorageException.Kind.IO, "the attachments cannot be opened: " + e.getMessage(), e);
+        }
+        depositor = new Depositor(node);
+        server = new AttachmentServer(node, depositor);
+        callbacks = runtime.callbacks("callbacks");
+        repeat("erase", 200, () -> {
+            if (ledger.state().schemas().containsKey(AttachmentsContract.ID.name())) {
+                duties.erase();
+            }
+        });
+        repeat("confirm", 200, duties::confirm);
+        repeat("expire", 500, duties::keepTime);
+        repeat("fetch", 500, duties::fetch);
+        for (int i = 0; i < DEPOSIT_THREADS; i++) {
+            repeat(
+                    "deposit",
+                    0,
+                    () -> Optional.ofNullable(deposits.poll(200, TimeUnit.MILLISECONDS))
+                            .ifPresent(Runnable::run));
+        }
+        watch(0);
+    }
+
+    /** Each second: notices absences, and whether the ledger has other work. */
+    private void watch(long othersBefore) {
+        long others = ((AttachmentLink) node.ledger).finalTransactions() - duties.registered();
+        node.isCurrent();
+        node.busy = others - othersBefore > 100;
+        node.runtime.schedule(Duration.ofSeconds(1), () -> watch(others));
+    }
+
+    private void repeat(String name, long pauseMillis, Round round) {
+        node.runtime.serial(name).execute(() -> {
+            while (node.closing.getCount() > 0) {
+                try {
+                    node.pause(problems.containsKey(name) ? 1_000 : pauseMillis);
+                    round.run();
+                    problems.remove(name);
+                } catch (IOException | InterruptedException | RuntimeException | Error e) {
+                    if (node.closing.getCount() > 0
+                            && problems.put(name, "This node cannot " + name + " attachments; see the log.") == null) {
+                        LOG.warn("the task {} of the attachments failed, and is tried again each second", name, e);
+                    }
+                }
+            }
+        });
+    }
+
+    /** A message of a peer, on the transport's thread. */
+    public void received(NodeId from, byte[] payload) {
+        Optional<SealedChannel.Asked> asked = node.channel.received(from, payload);
+        try {
+            if (asked.isPresent()) {
+                server.take(asked.get());
+            }
+        } catch (MalformedException e) {
+            LOG.debug("{} sent an empty request", from, e);
+        }
+    }
+
+    private <T> T checked(Work<T> work) {
+        try {
+            node.pause(0);
+            return work.run();
+        } catch (IOException | MalformedException e) {
+            throw new LedgerException("the attachment cannot be read or stored: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        Runnable task = () -> {
+            Executor answering = node.closing.getCount() > 0 ? callbacks : Runnable::run;
+            try {
+                attachment
+                        .draft()
+                        .ifPresent(draft -> attachment.deposited(checked(() -> depositor.deposit(sender, draft))));
+                answering.execute(() -> done.complete(null));
+            } catch (RuntimeException | Error e) {
+                answering.execute(() -> done.completeExceptionally(e));
+            }
+        };
+        if (!deposits.offer(task)) {
+            done.completeExceptionally(new LedgerBusyException(MAX_WAITING_DEPOSITS + " attachments wait"));
+        } else if (node.closing.getCount() == 0 && deposits.remove(task)) {
+            task.run();
+        }
+        return done;
+    }
+
+    private record Opened(Registration entry, AttachmentContent content, List<Part> read, Runnable guard)
+            implements OpenAttachment {
+        /** Reads the small fields at once, so that another holder can be asked if they are wrong. */
+        static Opened of(Registration entry, ChunkSource from, Runnable guard) throws IOException {
+            ChunkSource source = index -> {
+                guard.run();
+                return from.read(index);
+            };
+            AttachmentContent content = AttachmentContent.open(source, entry.commitment());
+            List<Part> parts = new ArrayList<>();
+            for (Part part : content.parts(source)) {
+                parts.add(
+                        part.isBlob()
+                                ? part
+                                : new Part(
+                                        part.name(),
+                                        false,
+                                        Blob.of(Bytes.wrap(part.content().open().readAllBytes()))));
+            }
+            return new Opened(entry, content, List.copyOf(parts), guard);
+        }
+
+        @Override
+        public List<Part> parts() {
+            guard.run();
+            return read;
+        }
+
+        @Override
+        public Disclosure disclose(String field) {
+            return content.disclose(parts(), field);
+        }
+    }
+
+    @Override
+    public OpenAttachment read(Hash commitment, AccountId reader, String purpose, Signer... keys) {
+        return checked(() -> {
+            boolean here = node.files.hasSound(commitment);
+            if (here) {
+                node.awaitCurrent();
+            }
+            Supplier<Query<Registration>> right =
+                    () -> new RequireReader(commitment, reader, purpose, node.ledger.now());
+            long height = node.ledger.head().height();
+            Registration entry = node.ask(right.get());
+            List<String> failures = new ArrayList<>();
+            try {
+                if (here) {
+                    node.log.add(entry, reader, purpose);
+                    return Opened.of(entry, node.files.source(commitment), guard(right, height, true));
+                }
+            } catch (IOException e) {
+                failures.add(e.getMessage());
+            }
+            AttachmentClient client = new AttachmentClient(node);
+            List<Custodian> others = new ArrayList<>(node.rules(entry).holders());
+            others.removeIf(node::isSelf);
+            Collections.rotate(others, node.runtime.random().nextInt()); // a second attempt need not meet the same liar
+            for (Custodian holder : others) {
+                try {
+                    return Opened.of(
+                            entry,
+                            client.source(
+                                    holder.node(),
+                                    AttachmentClient.READ,
+                                    commitment,
+                                    client.ticket(commitment, reader, purpose, keys)),
+                            guard(right, height, false));
+                } catch (IOException e) {
+                    failures.add(holder.organisation() + ": " + e.getMessage());
+                }
+            }
+            throw new LedgerBusyException("no holder delivered the attachment " + failures);
+        });
+    }
+
+    /** Asks for the right again after each block and each second. */
+    private Runnable guard(Supplier<Query<Registration>> right, long height, boolean here) {
+        AtomicLong checkedAt = new AtomicLong(height + node.runtime.nanoTime() / 1_000_000_000);
+        return () -> {
+            long now = node.ledger.head().height() + node.runtime.nanoTime() / 1_000_000_000;
+            if (checkedAt.get() != now) {
+                if (here) {
+                    node.awaitCurrent();
+                }
+                checked(() -> node.ask(right.get()));
+                checkedAt.set(now);
+            }
+        };
+    }
+
+    @Override
+    public List<Holding> about(AccountId subject, Optional<Hash> after) {
+        return checked(() -> {
+            List<Holding> all = new ArrayList<>();
+            for (List<Registration> ofClass : node.ask(new EntriesAbout(subject, after)).stream()
+                    .collect(Collectors.groupingBy(one -> one.terms().dataClass()))
+                    .values()) {
+                all.addAll(holdings(ofClass));
+            }
+            all.sort(Comparator.comparing(one -> one.entry().commitment()));
+            return all;
+        });
+    }
+
+    private List<Holding> holdings(List<Registration> ofClass) throws IOException {
+        List<Custodian> holders = node.rules(ofClass.get(0)).holders();
+        Set<Hash> wanted = ofClass.stream().map(Registration::commitment).collect(Collectors.toSet());
+        CanonicalWriter request =
+                new CanonicalWriter(256).u8(AttachmentClient.READINGS).u8(wanted.size());
+        wanted.forEach(request::hash);
+        Map<Custodian, Future<Bytes>> logs = new LinkedHashMap<>();
+        for (Custodian holder : holders) {
+            logs.put(
+                    holder,
+                    node.isSelf(holder)
+                            ? CompletableFuture.completedFuture(node.log.about(wanted))
+                            : node.channel
+                                    .ask(new NodeId(holder.node()), request, AttachmentClient.PATIENCE)
+                                    .exceptionally(fault -> null));
+        }
+        List<Reading> readings = new ArrayList<>();
+        List<Custodian> unanswered = new ArrayList<>();
+        for (Custodian holder : holders) {
+            Bytes lines = node.await(logs.get(holder));
+            Stream.ofNullable(lines)
+                    .flatMap(ReadingLog::split)
+                    .flatMap(ReadingLog::parse)
+                    .forEach(readings::add);
+            if (lines == null || !ofClass.stream().allMatch(entry -> ReadingLog.isWhole(lines, entry.since()))) {
+                unanswered.add(holder);
+            }
+        }
+        readings.sort(Comparator.comparing(Reading::at));
+        return ofClass.stream()
+                .map(entry -> new Holding(
+                        entry,
+                        holders,
+                        readings.stream()
+                                .filter(one -> one.commitment().equals(entry.commitment()))
+                                .toList(),
+                        List.copyOf(unanswered)))
+                .toList();
+    }
+
+    @Override
+    public List<Reading> readings(LocalDate day) {
+        return checked(() -> {
+            List<Reading> all = new ArrayList<>();
+            node.log.forEach(day.toEpochDay(), line -> ReadingLog.parse(line).forEach(all::add));
+            return all;
+        });
+    }
+
+    @Override
+    public List<Custodian> audit(Hash commitment) {
+        return checked(() -> {
+            List<Custodian> failed = new ArrayList<>();
+            for (Custodian holder : node.rules(node.ask(new EntryOf(commitment))
+                            .orElseThrow(() -> new IOException("no final call has named it")))
+                    .present()) {
+                try {
+                    ChunkSource source = node.isSelf(holder)
+                            ? node.files.source(commitment)
+                            : new AttachmentClient(node)
+                                    .source(holder.node(), AttachmentClient.COPY, commitment, Bytes.EMPTY);
+                    AttachmentContent.open(source, commitment).copy(source, OutputStream.nullOutputStream());
+                } catch (IOException e) {
+                    failed.add(holder);
+                }
+            }
+            return failed;
+        });
+    }
+
+    /** What the node's health says about attachments. */
+    public Optional<String> problem() {
+        return problems.values().stream().findFirst();
+    }
+
+    @Override
+    public AttachmentUsage usage() {
+        long newest = node.ledger.now().plus(AttachmentsContract.DEPOSIT_TIME).toEpochMilli();
+        long oldest = node.unnamed.keySet().stream()
+                .flatMap(one -> node.files.find(one).stream())
+                .mapToLong(SealedFiles.SealedFile::validUntil)
+                .reduce(newest, Math::min);
+        return new AttachmentUsage(
+                node.files.all().size(),
+                node.files.bytes(),
+                node.unnamed.size(),
+                Duration.ofMillis(newest - oldest),
+                duties.missing(),
+                duties.openOrders(),
+                problem());
+    }
+
+    @Override
+    public void close() {
+        node.closing.countDown();
+        node.channel.close();
+        server.awaitIdle();
+        node.runtime.close();
+        Stream.generate(deposits::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,183 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntConsumer;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.PersonalCodec;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Register;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+
+/** Custody: stores a new attachment, offers it to the other holders, and takes what they offer. Thread-safe. */
+final class Depositor {
+    private static final int MAX_UNNAMED_OF_ACCOUNT = 500;
+    private static final long MAX_UNNAMED_BYTES_OF_ACCOUNT = 128L << 20;
+    private static final int ACCOUNTS_A_NODE = 8;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final HolderState node;
+    private final IntConsumer pacer;
+    private final Map<Hash, ClassRules> offered = new ConcurrentHashMap<>();
+
+    Depositor(HolderState node) {
+        this.node = node;
+        this.pacer = node.pacer();
+    }
+
+    boolean wasOffered(Hash commitment, NodeId to) {
+        return Optional.ofNullable(offered.get(commitment))
+                .filter(rules -> rules.isHeldBy(to.key()))
+                .isPresent();
+    }
+
+    Deposit deposit(AccountId sender, Attachment.Undeposited draft) throws IOException, MalformedException {
+        Class<?> type = draft.value().getClass();
+        DataClass of = new DataClass(
+                draft.organisation().isPresent()
+                        ? draft.organisation().get()
+                        : node.organisationOf(node.key.publicKey(), node.members())
+                                .orElse(""),
+                type.getAnnotation(Personal.class).value());
+        ClassRules rules = node.rules(of);
+        if (!rules.isHeldBy(node.key.publicKey())) {
+            throw new LedgerException("this node is no holder of " + of.name() + " of " + of.organisation()
+                    + "; send the call through one");
+        }
+        node.awaitCurrent();
+        List<?> payer = requireQuota(node.ledger.nodeId(), sender);
+        DepositTerms terms = new DepositTerms(
+                type.getSimpleName(),
+                of,
+                draft.subject().orElse(sender),
+                sender,
+                draft.replaces(),
+                node.ledger.now().plus(AttachmentsContract.DEPOSIT_TIME));
+        List<Part> parts = PersonalCodec.of(type).parts(draft.value());
+        Deposit bare = new Deposit(
+                terms,
+                node.files
+                        .put(terms.validUntil(), pacer, out -> AttachmentContent.write(terms.hash(), parts, out))
+                        .root(),
+                List.of());
+        node.unnamed.put(bare.commitment(), payer);
+        try {
+            return new Deposit(terms, bare.root(), node.await(collect(bare, rules)));
+        } catch (LedgerBusyException e) { // no call can name it
+            node.files.erase(List.of(bare.commitment()));
+            node.unnamed.remove(bare.commitment());
+            throw e;
+        }
+    }
+
+    /** Completes with the first signatures that suffice; the other holders go on copying. */
+    private CompletableFuture<List<TransactionSignature>> collect(Deposit bare, ClassRules rules) {
+        byte[] message = bare.message(node.ledger.chainId()).toArray();
+        CanonicalWriter offer = new CanonicalWriter(512)
+                .u8(AttachmentClient.OFFER)
+                .raw(records().encode(new Register(bare, "", "")));
+        Map<PublicKey, TransactionSignature> signed = new ConcurrentSkipListMap<>();
+        Queue<String> failures = new ConcurrentLinkedQueue<>();
+        CompletableFuture<List<TransactionSignature>> enough = new CompletableFuture<>();
+        offered.put(bare.commitment(), rules);
+        CompletableFuture.allOf(rules.present().stream()
+                        .map(holder -> (node.isSelf(holder)
+                                        ? CompletableFuture.completedFuture(node.key.sign(message))
+                                        : node.channel.ask(new NodeId(holder.node()), offer, PATIENCE))
+                                .whenComplete((signature, fault) -> {
+                                    if (fault != null) {
+                                        failures.add(holder.organisation() + ": "
+                                                + fault.getCause().getMessage());
+                                    } else if (!enough.isDone()
+                                            && (node.isSelf(holder)
+                                                    || node.verifier.verify(holder.node(), message, signature))) {
+                                        signed.put(holder.node(), new TransactionSignature(holder.node(), signature));
+                                        if (rules.isCustody(
+                                                signed.keySet(),
+                                                bare.terms().dataClass().organisation())) {
+                                            enough.complete(List.copyOf(signed.values()));
+                                        }
+                                    }
+                                }))
+                        .toArray(CompletableFuture<?>[]::new))
+                .whenComplete((all, fault) -> {
+                    offered.remove(bare.commitment());
+                    enough.completeExceptionally(
+                            new LedgerBusyException("too few holders took the attachment " + failures));
+                });
+        return enough;
+    }
+
+    private ContractRecords records() {
+        return node.ledger.records(Register.class);
+    }
+
+    /** Copies an attachment from the holder that offers it, and signs for it. */
+    Bytes takeCustody(NodeId from, CanonicalReader in, IntConsumer ofPeer) throws IOException, MalformedException {
+        if (!(records().call(in.raw("offer", in.remaining())) instanceof Register offer)) {
+            throw new MalformedException("no offer");
+        }
+        DepositTerms terms = offer.deposit().terms();
+        ClassRules rules = node.rules(terms.dataClass());
+        Duration left = Duration.between(node.ledger.now(), terms.validUntil());
+        if (!rules.isHeldBy(from.key())
+                || !rules.isHeldBy(node.key.publicKey())
+                || left.isNegative()
+                || left.compareTo(AttachmentsContract.DEPOSIT_TIME.plusMinutes(5)) > 0) {
+            throw new IOException("one of the two nodes is no holder of this class, or their clocks differ");
+        }
+        List<?> payer = requireQuota(from, terms.depositor());
+        new AttachmentClient(node).copy(from.key(), offer.deposit().commitment(), terms.validUntil(), ofPeer);
+        node.unnamed.putIfAbsent(offer.deposit().commitment(), payer);
+        if (node.ask(new EntryOf(offer.deposit().commitment())).isPresent()) {
+            node.unnamed.remove(offer.deposit().commitment());
+        }
+        return node.key.sign(offer.deposit().message(node.ledger.chainId()).toArray());
+    }
+
+    private List<?> requireQuota(NodeId through, AccountId sender) {
+        List<?> payer = List.of(through, sender);
+        for (int times : List.of(1, ACCOUNTS_A_NODE)) {
+            LongSummaryStatistics used = node.unnamed.entrySet().stream()
+                    .filter(one -> times == 1
+                            ? one.getValue().equals(payer)
+                            : one.getValue().contains(through))
+                    .flatMap(one -> node.files.find(one.getKey()).stream())
+                    .mapToLong(SealedFiles.SealedFile::size)
+                    .summaryStatistics();
+            if (used.getCount() >= (long) times * MAX_UNNAMED_OF_ACCOUNT
+                    || used.getSum() >= times * MAX_UNNAMED_BYTES_OF_ACCOUNT) {
+                throw new LedgerBusyException(
+                        "an account may have 500 attachments and 128 MiB that no final call names, and a node eight times as much");
+            }
+        }
+        return payer;
+    }
+}

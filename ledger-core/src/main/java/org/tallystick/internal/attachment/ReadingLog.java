@@ -1,0 +1,176 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.api.LedgerAttachments.Reading;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.attachments.AttachmentRecords.LogRoot;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.crypto.AesGcm;
+import org.tallystick.crypto.MerkleTree;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.AttachmentStore;
+
+/** Who has read what at this node: a file for each day, with lines of one size. Thread-safe. */
+final class ReadingLog {
+    static final int MAX_ANSWER = 400;
+
+    private static final int MAX_LINES_A_DAY = 1_000_000;
+    private static final String SINCE = "log-since";
+    private static final int DAYS_KEPT = 731;
+    private static final int MAX_RECENT = 4_096;
+
+    private final AttachmentStore store;
+    private final Supplier<Instant> clock;
+    private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
+    private final Map<List<?>, Instant> recent = new LinkedHashMap<>();
+    private final Bytes since;
+    private boolean begun;
+    private long closed; // the last day whose root has been taken
+
+    ReadingLog(AttachmentStore store, Map<String, Long> found, Supplier<Instant> clock) throws IOException {
+        this.begun = found.getOrDefault(SINCE, 0L) == Long.BYTES;
+        this.since = begun
+                ? Bytes.wrap(store.read(SINCE, 0, Long.BYTES))
+                : new CanonicalWriter(8).u64(clock.get().toEpochMilli()).toBytes();
+        this.store = store;
+        this.clock = clock;
+        found.keySet().stream()
+                .filter(name -> name.matches("log-[0-9]{1,9}"))
+                .forEach(name -> lines.put(Long.valueOf(name.substring(4)), found.get(name) / Reading.SIZE));
+    }
+
+    /** The line is on the disk before anything is read. */
+    synchronized void add(Registration entry, AccountId reader, String stated) throws IOException {
+        Hash commitment = entry.commitment();
+        String purpose = reader.equals(entry.terms().subject()) ? "" : stated; // which a subject could vary without end
+
+        Instant now = clock.get();
+        List<?> same = List.of(commitment, reader, purpose);
+        if (recent.containsKey(same)
+                && Duration.between(recent.get(same), now).abs().toSeconds() < 60) {
+            return;
+        }
+        long day = Math.max(AttachmentsContract.dayOf(now), closed + 1);
+        long count = lines.getOrDefault(day, 0L);
+        if (count == MAX_LINES_A_DAY) {
+            throw new IOException("a node logs at most " + MAX_LINES_A_DAY + " readings a day");
+        }
+        store.write(
+                "log-" + day,
+                count * Reading.SIZE,
+                new Reading(commitment, reader, now, Hash.of(AesGcm.random(Hash.SIZE)), purpose)
+                        .line()
+                        .toArray());
+        lines.put(day, count + 1);
+        recent.put(same, now);
+        if (recent.size() > MAX_RECENT) {
+            recent.remove(recent.keySet().iterator().next());
+        }
+    }
+
+    void forEach(long day, Consumer<Bytes> visitor) throws IOException {
+        long count = lines.getOrDefault(day, 0L);
+        for (long from = 0; from < count; from += MAX_ANSWER) {
+            Bytes some = Bytes.wrap(store.read(
+                    "log-" + day, from * Reading.SIZE, (int) Math.min(MAX_ANSWER, count - from) * Reading.SIZE));
+            split(some).forEach(visitor);
+        }
+    }
+
+    static Stream<Bytes> split(Bytes some) {
+        return IntStream.range(0, some.size() / Reading.SIZE).mapToObj(i -> some.slice(i * Reading.SIZE, Reading.SIZE));
+    }
+
+    /** None for a line that a crash has torn. */
+    static Stream<Reading> parse(Bytes line) {
+        CanonicalReader in = CanonicalReader.of(line);
+        try {
+            return Stream.of(new Reading(
+                    in.hash("commitment"),
+                    new AccountId(in.hash("reader")),
+                    Instant.ofEpochMilli(in.u64("time")),
+                    in.hash("salt"),
+                    in.string("purpose", 32)));
+        } catch (MalformedException e) {
+            return Stream.empty();
+        }
+    }
+
+    /** The lines about some attachments; the last {@link #MAX_ANSWER}, and then the time at which the log began. */
+    Bytes about(Set<Hash> commitments) throws IOException {
+        Deque<Bytes> found = new ArrayDeque<>();
+        for (long day : lines.keySet()) {
+            forEach(day, line -> {
+                if (commitments.contains(Hash.of(line, 0)) && found.add(line) && found.size() > MAX_ANSWER) {
+                    found.remove();
+                }
+            });
+        }
+        CanonicalWriter out = new CanonicalWriter(1_024);
+        found.forEach(out::raw);
+        return out.raw(since).toBytes();
+    }
+
+    /** Whether an answer of {@link #about} has all readings since a time: it is not cut, and the log has not been lost. */
+    static boolean isWhole(Bytes answer, Instant from) {
+        return answer.size() % Reading.SIZE == Long.BYTES
+                && answer.size() < MAX_ANSWER * Reading.SIZE
+                && answer.slice(answer.size() - Long.BYTES, Long.BYTES)
+                                .toBuffer()
+                                .getLong()
+                        <= from.toEpochMilli();
+    }
+
+    /** Records from when this log is whole, before the node serves anything. */
+    synchronized void begin() throws IOException {
+        if (!begun) {
+            store.write(SINCE, 0, since.toArray());
+            begun = true;
+        }
+    }
+
+    /** The first day with readings after one, if it has been over for a minute. */
+    Optional<Long> pastDayAfter(long day) {
+        return Optional.ofNullable(lines.higherKey(day))
+                .filter(next -> next < AttachmentsContract.dayOf(clock.get().minusSeconds(60)));
+    }
+
+    /** The day gets no further line. */
+    LogRoot root(long day) throws IOException {
+        synchronized (this) {
+            closed = Math.max(closed, day);
+        }
+        List<Hash> leaves = new ArrayList<>();
+        forEach(day, line -> leaves.add(MerkleTree.leafHash(line)));
+        return new LogRoot(leaves.size(), MerkleTree.root(leaves));
+    }
+
+    /** By the time of a block, which one wrong clock cannot move. */
+    void removeOld(Instant lastBlock) throws IOException {
+        Set<Long> old =
+                lines.headMap(AttachmentsContract.dayOf(lastBlock) - DAYS_KEPT).keySet();
+        store.delete(old.stream().map(day -> "log-" + day).toList());
+        old.clear();
+    }
+}

@@ -1,0 +1,56 @@
+package org.tallystick.proof;
+
+import java.util.List;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.Deposit;
+import org.tallystick.crypto.MerkleProofs;
+import org.tallystick.crypto.MerkleTree;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * One field of an attachment, with the proof that it belongs to a commitment. It says nothing about the other fields but their
+ * number. It is personal data itself, and no erasure reaches it.
+ *
+ * @param name of the field
+ * @param json its value
+ * @param salt of this field alone
+ * @param index of the field
+ * @param count of all fields
+ * @param path from the field to the root
+ * @param root over all fields
+ * @param terms the hash of the deposit's terms
+ */
+public record Disclosure(
+        String name, String json, Hash salt, int index, int count, List<Hash> path, Hash root, Hash terms) {
+    /** Copies the path. */
+    public Disclosure {
+        path = List.copyOf(path);
+    }
+
+    /** The leaf of a field in its attachment's tree. */
+    public static Hash leaf(Hash salt, String name, boolean isBlob, int size, Hash content) {
+        return MerkleTree.leafHash(new CanonicalWriter(128)
+                .hash(salt)
+                .text(name)
+                .u8(isBlob ? 1 : 0)
+                .u32(size)
+                .hash(content)
+                .toBytes());
+    }
+
+    /** Whether the attachment with a commitment has this field. Needs no node. */
+    public boolean isOf(Hash commitment) {
+        Bytes value = Bytes.utf8(json);
+        return Deposit.commitment(terms, root).equals(commitment)
+                && MerkleProofs.verifyInclusion(
+                        leaf(salt, name, false, value.size(), Sha256.hash(value)), index, count, path, root);
+    }
+
+    /** Without the value and the salt. */
+    @Override
+    public String toString() {
+        return "field " + name + " of " + Deposit.commitment(terms, root);
+    }
+}

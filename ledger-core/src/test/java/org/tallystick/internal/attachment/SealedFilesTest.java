@@ -1,0 +1,130 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.crypto.AesGcm;
+import org.tallystick.internal.attachment.AttachmentContent.Chunk;
+import org.tallystick.internal.attachment.AttachmentContent.ChunkSource;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+class SealedFilesTest {
+    private InMemoryAttachments disk = new InMemoryAttachments();
+
+    private SealedFiles open() throws IOException {
+        return new SealedFiles(disk, disk, disk.open());
+    }
+
+    private static Hash put(SealedFiles files, byte[] bytes) throws IOException {
+        return files.put(
+                        Instant.EPOCH,
+                        size -> {},
+                        out -> AttachmentContent.write(
+                                Hash.ZERO, List.of(new Part("scan", true, Blob.of(Bytes.copyOf(bytes)))), out))
+                .commitment();
+    }
+
+    private static byte[] read(ChunkSource source, Hash commitment) throws IOException {
+        return AttachmentContent.open(source, commitment)
+                .parts(source)
+                .get(0)
+                .content()
+                .open()
+                .readAllBytes();
+    }
+
+    @Test
+    void everySizeAroundTheEndOfAChunkComesBackAlsoFromASecondPageOfKeys() throws IOException {
+        SealedFiles files = open();
+        Map<Hash, byte[]> all = new HashMap<>();
+        for (int size : IntStream.concat(IntStream.range(0, 150), IntStream.range(65_400, 65_540))
+                .toArray()) {
+            byte[] bytes = AesGcm.random(size);
+            all.put(put(files, bytes), bytes);
+        }
+        SealedFiles again = open();
+        for (Hash one : all.keySet()) {
+            assertThat(Bytes.wrap(read(again.source(one), one))).isEqualTo(Bytes.wrap(all.get(one)));
+        }
+        assertThatThrownBy(() -> put(again, new byte[LedgerAttachments.MAX_BYTES + 1]))
+                .hasMessageContaining("too large");
+    }
+
+    @Test
+    void afterAnErasureNoEarlierFileOpensIt() throws IOException {
+        SealedFiles files = open();
+        Hash erased = put(files, new byte[9]);
+        Map<String, byte[]> before = Map.copyOf(disk.files);
+        files.erase(List.of(erased));
+        assertThat(disk.files.keySet()).doesNotContainAnyElementsOf(before.keySet());
+        Hash inItsSlot = put(files, new byte[3]);
+        disk.files.putAll(before);
+        assertThat(open().all()).containsExactly(inItsSlot);
+        assertThat(read(open().source(inItsSlot), inItsSlot)).hasSize(3);
+        disk.files.clear();
+        disk.files.putAll(before);
+        assertThatThrownBy(this::open).hasMessageContaining("the vault does not have their key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailureAtAnyStepLosesNothingAndTheErasureCompletes(boolean restarts) throws IOException {
+        for (int steps = 0; steps < 14; steps++) {
+            disk = new InMemoryAttachments();
+            SealedFiles first = open();
+            Hash goes = put(first, new byte[1]);
+            Hash stays = put(first, new byte[2]);
+            byte[] key = new KeyRing(disk, disk, disk.open()).key(0);
+            disk.stepsLeft.set(steps);
+            assertThatThrownBy(() -> {
+                        put(first, new byte[3]);
+                        first.erase(List.of(goes));
+                    })
+                    .hasMessage("the power is off");
+            disk.stepsLeft.set(Long.MAX_VALUE);
+            SealedFiles second = restarts ? open() : first;
+            Hash later = put(second, new byte[4]);
+            second.erase(List.of(goes));
+            assertThat(new KeyRing(disk, disk, disk.open()).key(0)).isNotEqualTo(key);
+            assertThat(open().all()).doesNotContain(goes);
+            assertThat(disk.files.keySet())
+                    .filteredOn(name -> name.startsWith("keys"))
+                    .hasSize(2);
+            assertThat(read(open().source(stays), stays)).hasSize(2);
+            assertThat(read(open().source(later), later)).hasSize(4);
+        }
+    }
+
+    @Test
+    void noOtherBytesPassForACommitmentAndEqualDataHasAnother() throws IOException {
+        SealedFiles files = open();
+        Hash commitment = put(files, new byte[20]);
+        assertThat(put(files, new byte[20])).isNotEqualTo(commitment);
+        byte[] plain = files.source(commitment).read(0).bytes();
+        for (int i = 0; i < plain.length; i++) {
+            byte[] forged = plain.clone();
+            forged[i] ^= 1;
+            for (Chunk lie : List.of(
+                    new Chunk(plain.length, forged),
+                    new Chunk(i, plain),
+                    new Chunk(plain.length, Arrays.copyOf(plain, i)))) {
+                assertThatThrownBy(() -> read(index -> lie, commitment)).isInstanceOf(IOException.class);
+            }
+        }
+    }
+}
