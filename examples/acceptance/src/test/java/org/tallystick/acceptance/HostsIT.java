@@ -135,7 +135,7 @@ class HostsIT {
         await().untilAsserted(() ->
                 assertThat(ask("GET", "actuator/health/readiness")).contains("\"status\":\"UP\""));
         assertThat(ask("GET", "actuator/prometheus"))
-                .contains("tallystick_transactions_total", "tallystick_sync_seconds_bucket{");
+                .contains("tallystick_transactions_total", "tallystick_sync_seconds{le=");
         assertThat(ask("GET", logged("gateway is at (\\S+)") + "/v1/contracts/poll/rows/tally"))
                 .contains("pool");
         Files.writeString(project.resolve("target/classes/changed"), "DevTools restarts the application");

@@ -38,8 +38,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Ledger;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
@@ -48,10 +57,15 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
+import org.tallystick.proof.ErasureReceipts;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** The page in Chromium. Screenshots go to {@code target/screenshots}. */
 class PageIT {
@@ -59,6 +73,8 @@ class PageIT {
     private static Browser browser;
 
     private final List<String> errors = new ArrayList<>();
+    private final InMemoryAttachments attachments = new InMemoryAttachments();
+    private List<String> publicScopes = List.of();
 
     @TempDir
     private Path directory;
@@ -90,7 +106,12 @@ class PageIT {
     private void open(int port) {
         SqlProjection lists = SqlProjection.embedded(directory);
         gateway = HttpGateway.listen("127.0.0.1", port);
-        ledger = Town.node(directory).service(lists).service(gateway).open();
+        publicScopes.forEach(gateway::publicScope);
+        ledger = Town.node(directory)
+                .attachments(attachments, attachments)
+                .service(lists)
+                .service(gateway)
+                .open();
         await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
     }
 
@@ -279,6 +300,57 @@ class PageIT {
         see(page, "an entry is not in the block");
     }
 
+    /** One that the municipality has read, and one that is erased. */
+    private void twoBills(PrivateKey person, String name) {
+        DataClass benefits = new DataClass("Town hall", "benefits");
+        Town.decide(
+                ledger,
+                new SetClass(benefits, 2_555, List.of(ledger.nodeId().key())),
+                new AllowReading(
+                        benefits,
+                        new ReadGrant("caseworker", "assessment", ledger.now().plus(Duration.ofDays(90)))),
+                new AccessContract.Grant(
+                        new AccessContract.Holder("caseworker", Town.id(MUNICIPALITY), ""),
+                        AccessContract.Terms.UNLIMITED));
+        List<Hash> bills = Stream.of(0, 2_500_000)
+                .map(size -> ledger.account(person)
+                        .call(new Grants.Prove(
+                                Attachment.of(new Grants.Bill(name, Blob.of(Bytes.wrap(new byte[size]))))))
+                        .join()
+                        .resultOrThrow())
+                .toList();
+        ledger.attachments().read(bills.get(1), Town.id(MUNICIPALITY), "assessment");
+        Town.decide(ledger, new Erase(bills.subList(0, 1)));
+        await().until(() ->
+                ledger.query(new ReceiptOf(1)).join().orElseThrow().missing().isEmpty());
+    }
+
+    @Test
+    void aPersonWithoutARoleSeesTheirOwnDataAndGetsTheReceipt() throws Exception {
+        ledger.close();
+        publicScopes = List.of("client", "personal");
+        open(0);
+        twoBills(FAMILY, NASTY);
+        Page page = visitor("en", 360);
+        page.waitForDownload(() -> press(page, "Make a key"));
+        see(page, "Nothing is kept about this account");
+        Page own = visitor("en", 360);
+        own.setInputFiles(
+                "[type=file]", Files.writeString(directory.resolve("key.pem"), FAMILY.toPem(SecretAccess.granted())));
+        press(own, "Use this key");
+        see(own, ", for assessment");
+        press(own, "Show what it says");
+        see(own, "<img src=x");
+        assertThat(own.waitForDownload(() -> press(own, "Download")).path()).hasSize(2_500_000);
+        Bytes receipt = Bytes.wrap(Files.readAllBytes(
+                own.waitForDownload(() -> press(own, "Download the receipt")).path()));
+        assertThat(ErasureReceipts.in((VerificationResult.Verified)
+                        LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
+                                .verify(receipt)))
+                .isPresent();
+        see(as(FOUNDATION), "Erasure order 1 was given by a majority");
+    }
+
     @Test
     void aLostConnectionIsShownAndResumed() throws Exception {
         Page page = as(MUNICIPALITY);
@@ -304,6 +376,7 @@ class PageIT {
     @CsvSource({"en, 1280, LIGHT", "nl, 360, LIGHT", "nl, 1280, DARK", "en, 360, DARK"})
     void everyScreenIsAccessibleAndFitsItsWidth(String language, int width, ColorScheme colours) throws Exception {
         Town.decide(ledger, reader(Town.id(FAMILY)), new TokenContract.Issue("SWIM", Town.id(FAMILY), Amount.of(12)));
+        twoBills(FOUNDATION, "Saartje Jansen");
         Town.call(ledger, Town.grant(1, 12_550, "swimming lessons"));
         Hash id = Town.call(ledger, Town.grant(2, 30_000, "a bicycle")).transactionId();
         ledger.account(FAMILY).call(new Grants.Withdraw(9)).join();
@@ -332,6 +405,8 @@ class PageIT {
                 "contracts/token/Issued",
                 "governance",
                 "nodes",
+                "data",
+                "me",
                 "key",
                 "search?q=x",
                 "blocks/99")) {
@@ -339,7 +414,7 @@ class PageIT {
             assertThat(page.locator(".note.bad").count())
                     .as(page.innerText("main"))
                     .isEqualTo(path.equals("blocks/99") ? 1 : 0);
-            if (path.startsWith("transactions")) {
+            if (path.startsWith("transactions") || path.equals("me")) {
                 page.click("button.primary");
                 page.waitForSelector(".note.good");
             }

@@ -29,7 +29,6 @@ import org.tallystick.model.Hash;
 /** Blocks, transactions, accounts and proofs. */
 record ChainRoutes(Ledger ledger) {
     private static final int MAX_PAGE = 100;
-    private static final String BYTES = "application/octet-stream";
 
     List<Route> routes() {
         return List.of(
@@ -96,7 +95,7 @@ record ChainRoutes(Ledger ledger) {
     }
 
     private Route proof(String line, String scope, String claim, Function<GatewayRequest, ProofRequest> wanted) {
-        return Route.of(line, scope, Worker.BLOCKS, BYTES, "A proof file that " + claim, request -> {
+        return Route.of(line, scope, Worker.BLOCKS, Route.BYTES, "A proof file that " + claim, request -> {
             ProofResult result = ledger.prove(wanted.apply(request)).join();
             if (result instanceof ProofResult.Pruned pruned) {
                 throw new HttpProblem(410, "PRUNED", pruned.message());
@@ -105,7 +104,7 @@ record ChainRoutes(Ledger ledger) {
             } else if (result instanceof ProofResult.Unknown unknown) {
                 throw new HttpProblem(404, "NOT_FOUND", unknown.message());
             }
-            return new HttpAnswer(200, BYTES, result.resultOrThrow().toBytes(), false);
+            return new HttpAnswer(200, Route.BYTES, result.resultOrThrow().toBytes(), false);
         });
     }
 

@@ -35,6 +35,7 @@ final class Dispatcher {
         routes.addAll(new NodeRoutes(ledger).routes());
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ContractRoutes(ledger, settings.limits().timeout().dividedBy(2)).routes());
+        routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.addAll(EventFeed.routes(ledger));
         routes.add(Route.of(
                 "getOpenApi GET /v1/openapi.json",

@@ -97,13 +97,14 @@ public final class HttpGateway implements LedgerService {
     /**
      * Opens a part to clients that have not signed in.
      *
-     * @param scope {@code ""} for all; {@code metrics}; {@code client} for genesis, schemas and submitting; {@code contracts},
+     * @param scope {@code ""} for all; {@code metrics}; {@code personal} for attachments, which still need a signed-in reader;
+     *     {@code client} for genesis, schemas and submitting; {@code contracts},
      *     {@code contracts/token} or {@code contracts/token/BalanceOf} for queries, tables and events
      */
     public HttpGateway publicScope(String scope) {
-        if (!scope.matches("|metrics|client|contracts(/[^/]+){0,2}")) {
+        if (!scope.matches("|metrics|client|personal|contracts(/[^/]+){0,2}")) {
             throw new IllegalArgumentException(
-                    "a scope is empty, metrics, client, or contracts[/CONTRACT[/NAME]], not " + scope);
+                    "a scope is empty, metrics, client, personal, or contracts[/CONTRACT[/NAME]], not " + scope);
         }
         return configure(() -> publicScopes.add(scope));
     }

@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.RevertedException;
 import org.tallystick.codec.MalformedException;
 
 /** Why a request is not answered; sent as {@code application/problem+json} (RFC 9457). */
@@ -46,6 +47,8 @@ final class HttpProblem extends RuntimeException {
             return new HttpProblem(400, "MALFORMED", "expected a number: " + fault.getMessage());
         } else if (fault instanceof MalformedException || fault instanceof IllegalArgumentException) {
             return new HttpProblem(400, "MALFORMED", String.valueOf(fault.getMessage()));
+        } else if (fault instanceof RevertedException reverted) {
+            return new HttpProblem(422, reverted.code(), reverted.getMessage());
         } else if (fault instanceof LedgerBusyException) {
             return busy(fault.getMessage());
         } else if (fault instanceof LedgerClosedException || fault instanceof InterruptedException) {

@@ -31,7 +31,7 @@ record NodeRoutes(Ledger ledger) {
                         Worker.NONE,
                         HealthReport.class,
                         "503 when the node needs a restart",
-                        request -> probe(Health::isLive)),
+                        request -> probe(health -> !health.needsRestart())),
                 Route.of(
                         "getReadiness GET /health/ready",
                         Route.PUBLIC,

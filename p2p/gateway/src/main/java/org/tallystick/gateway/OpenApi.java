@@ -54,7 +54,7 @@ final class OpenApi {
                                 ? content(JSON, schema(type))
                                 : content(
                                         (String) route.answer(),
-                                        route.id().startsWith("prove")
+                                        route.answer().equals(Route.BYTES)
                                                 ? object("type", "string", "format", "binary")
                                                 : schema(String.class)));
             }

@@ -22,6 +22,7 @@ final class PageFiles {
             "/parts.js",
             "/views.js",
             "/forms.js",
+            "/data.js",
             "/words.js");
 
     private static final Map<String, String> TYPES =

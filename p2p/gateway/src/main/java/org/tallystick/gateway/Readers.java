@@ -119,11 +119,8 @@ final class Readers {
         AccountId account = statement.account();
         Set<PublicKey> keys =
                 statement.signatures().stream().map(TransactionSignature::key).collect(Collectors.toSet());
-        boolean own = ledger.state()
-                .keys(account)
-                .join()
-                .map(has -> has.keys().containsAll(keys) && keys.size() >= has.threshold())
-                .orElseGet(() -> keys.stream().map(AccountCodec::idOf).allMatch(account::equals));
+        boolean own =
+                AccountCodec.areKeysOf(account, ledger.state().keys(account).join(), keys);
         require(own, "WRONG_SIGNERS", "these are not the present keys of account " + account + ", or too few");
         return new Known(
                 account,

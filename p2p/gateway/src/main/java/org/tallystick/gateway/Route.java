@@ -29,6 +29,7 @@ record Route(
     static final String PUBLIC = "public";
     static final String ALL = "";
     static final String CLIENT = "client";
+    static final String BYTES = "application/octet-stream";
     static final String CONTRACT = "contracts/{contract}/{name}";
 
     /** Each has a thread, so that a slow database or contract delays only its own kind of request. */
@@ -38,7 +39,8 @@ record Route(
         READERS,
         BLOCKS,
         QUERIES,
-        LISTS
+        LISTS,
+        ATTACHMENTS
     }
 
     interface Handler {

@@ -104,6 +104,7 @@ async function propose(contract, name, value) {
 
 export function callForm(schema, { name }) {
   const { contract } = schema;
+  if (JSON.stringify(schema.types[name]).includes('Attachment<')) return el('p.soft', t('needsApplication'));
   const [{ node, read }, result, readBack] = [control(schema, { type: name }), output(), el('div.lead')];
   const oninput = () => fill(readBack, form.matches(':valid') && sentence({ contract, name, value: read() }));
   const form = el('form', { oninput, onsubmit: () => false }, node, readBack, !session.key ? note('warn', t('needKey', link('key', t('key')))) : [

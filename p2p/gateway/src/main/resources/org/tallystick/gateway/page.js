@@ -20,7 +20,8 @@ function frame() {
     el('div.top', el('a.brand', { href: '#/' }, el('img', { src: '/icon.svg', alt: '' }), session.client?.genesis.network ?? 'Tallystick'),
       !obstacle && el('form', { role: 'search', onsubmit }, box, el('button', t('search'))),
       el('button', { lang: other, onclick: () => { localStorage.language = other; location.reload(); } }, name)),
-    !obstacle && el('nav', ['overview', 'blocks', 'contracts', 'governance', 'nodes', 'key'].map(view => el('a', { href: `#/${view}` }, t(view)))), banner);
+    !obstacle && el('nav', ['overview', 'blocks', 'contracts', 'governance', 'nodes', ...session.client.contracts.has('attachments') ? ['data', 'me'] : [], 'key']
+      .map(view => el('a', { href: `#/${view}` }, t(view)))), banner);
   fill(footer, !obstacle && el('div.row.between', el('span', `${t('ledgerId')}: `, el('code', session.client.chainId)),
     el('button', { onclick: event => fill(event.target, t((paused = !paused) ? 'resume' : 'pause')) }, t(paused ? 'resume' : 'pause'))));
 }
@@ -30,6 +31,9 @@ async function blocked(error) {
     const onclick = () => { localStorage.chainId = error.served; start(); };
     return [t('cannotShow'), note('warn', t('otherLedger', el('code', localStorage.chainId), el('code', error.served))), el('button', { onclick }, t('goOn'))];
   }
+  // A person needs no role for their own data.
+  const own = error.status === 403 && session.client && await VIEWS.get('me')({ after: location.hash.split('after=')[1] }).catch(() => null);
+  if (own) return [...own, el('h2', t('key')), (await VIEWS.get('key')()).slice(1)];
   return [401, 403].includes(error.status) ? [t('signIn'), problem(error), (await VIEWS.get('key')()).slice(1)] : [t('cannotShow'), problem(error)];
 }
 
@@ -89,8 +93,9 @@ async function start(retrying) {
     session.key = await Key.load();
     const client = await connect(location.origin, { key: session.key });
     if ((localStorage.chainId ??= client.chainId) !== client.chainId) throw new LedgerError('WRONG_CHAIN', '', { served: client.chainId });
+    session.client = client;
     await readStatus(client);
-    [session.client, obstacle] = [client, null];
+    obstacle = null;
     follow(client, signal);
   } catch (error) {
     obstacle = error;
@@ -104,6 +109,6 @@ async function start(retrying) {
 }
 
 document.documentElement.lang = language;
-addEventListener('hashchange', () => (session.client || obstacle) && draw());
+addEventListener('hashchange', () => (session.status || obstacle) && draw());
 addEventListener('keychange', () => start());
 start();

@@ -114,6 +114,7 @@ export function show(schema, type, value, whole) {
     }
   }
   if (typeof value === 'string') return title(schema, `${type.type}.${value}`);
+  if (type.type.startsWith('Attachment<')) return t('beside', el('bdi', value.deposit.terms.kind));
   if (!schema?.types[type.type]) return el('code', JSON.stringify(value));
   return facts(...schema.types[type.type].map(field => [title(schema, `${type.type}.${field.name}`), show(schema, field, value[field.name], whole)]));
 }

@@ -469,6 +469,7 @@ export async function verifyProof(genesis, file) {
 const BUILT_IN = new Map([
   ['access', '5b44ae0d72b641a5f8773b1af0b0b0938ee321822f2cc0ac075a286524937a4a'],
   ['accounts', '52f55e21963890d5dae6e778056f5626a58380c6d5db171d12ab6131e3428cd2'],
+  ['attachments', 'ea1d734de3bbbb9b103147d08b2ea9abef026a577d179852383f5fb38a53f428'],
   ['governance', '087f91ef0bd630f69db1527288af44d919c3c6d22c651a4e4e38d66344f4f846'],
   ['members', '974c9ee7d3b88e7a797680765ef990e9ff15943fb25903f4a5a0d24e69bc9854'],
   ['registry', 'ef44f5cd4a1fe3798da4aa48bb726c5688de21c5626c2ae752ce31c7da18af67'],
@@ -643,9 +644,10 @@ class Client {
     }
   }
 
-  async #prove(path) {
-    return verifyProof(this.genesis, new Uint8Array(await this.#reach((await this.#fetch(`/v1/proofs/${path}`)).arrayBuffer())));
-  }
+  /** The bytes for a path, such as a proof file or a piece of an attachment. */
+  async bytes(path) { return new Uint8Array(await this.#reach((await this.#fetch(path)).arrayBuffer())); }
+
+  async #prove(path) { return verifyProof(this.genesis, await this.bytes(`/v1/proofs/${path}`)); }
 
   async #proveValue(path, space, key) {
     const proof = await this.#prove(path);

@@ -1,5 +1,6 @@
 // The screens. Each gives its title, then its content.
 import { Key, LedgerError, decodeCall, fromHex } from './tallystick.js';
+import { data, me } from './data.js';
 import { language } from './words.js';
 import { callForm, choice, control, depending, isGovernor, queryForm, send } from './forms.js';
 import {
@@ -265,4 +266,4 @@ async function search({ q = '' }) {
   return [t('search'), !path && card(null, isId ? t('asAccount', account(text)) : t('noMatch', el('bdi', q)))];
 }
 
-export const VIEWS = new Map(Object.entries({ overview, blocks, transactions, accounts, contracts, governance, nodes, key, search }));
+export const VIEWS = new Map(Object.entries({ overview, blocks, transactions, accounts, contracts, governance, nodes, data, me, key, search }));

@@ -6,11 +6,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.slf4j.Logger;
@@ -39,6 +41,7 @@ public final class SqlProjection implements Projection {
 
     private final DataSource source;
     private final String prefix;
+    private final List<Map.Entry<String, String>> derived;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Ledger ledger;
@@ -50,14 +53,15 @@ public final class SqlProjection implements Projection {
     private volatile long inStepAt; // nanoseconds; the database has all blocks that were final then
     private volatile Optional<String> problem = Optional.empty();
 
-    private SqlProjection(DataSource source, String prefix) {
+    private SqlProjection(DataSource source, String prefix, List<Map.Entry<String, String>> derived) {
+        this.derived = derived;
         this.source = Objects.requireNonNull(source, "source");
         this.prefix = prefix;
     }
 
     /** Into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, "ledger_");
+        return new SqlProjection(source, "ledger_", List.of());
     }
 
     /** Into an H2 database in a directory, which is made if it is missing. The host reads it through {@link #dataSource()}. */
@@ -74,7 +78,24 @@ public final class SqlProjection implements Projection {
         if (!value.matches("[a-z][a-z0-9_]{0,15}")) {
             throw new IllegalArgumentException("a prefix is a-z, then at most 15 of a-z, 0-9 and _, not " + value);
         }
-        return new SqlProjection(source, value);
+        return new SqlProjection(source, value, derived);
+    }
+
+    /**
+     * The same, which also deletes the rows of one of the host's tables when their attachment is erased: with the order, at each
+     * start, and about once a minute for rows that came late.
+     *
+     * @param column has the commitment in hexadecimal
+     */
+    public SqlProjection erasing(String table, String column) {
+        if (!(table + " " + column).matches("[\\w.]+ \\w+")) {
+            throw new IllegalArgumentException("names have letters, digits and _, not " + table + " and " + column);
+        }
+        return new SqlProjection(
+                source,
+                prefix,
+                Stream.concat(derived.stream(), Stream.of(Map.entry(table, column)))
+                        .toList());
     }
 
     /** The database. */
@@ -104,7 +125,7 @@ public final class SqlProjection implements Projection {
                 connection.setAutoCommit(false);
                 connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MS);
                 try (AutoCloseable undo = connection::rollback) { // a pool might commit what is open
-                    follow(new SqlWriter(ledger, connection, prefix, () -> cancelled));
+                    follow(new SqlWriter(ledger, connection, prefix, derived, () -> cancelled));
                 } finally {
                     writing = null;
                 }

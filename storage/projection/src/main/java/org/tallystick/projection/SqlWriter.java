@@ -52,6 +52,7 @@ final class SqlWriter {
     private final Ledger ledger;
     private final Connection connection;
     private final String position;
+    private final List<Map.Entry<String, String>> derived;
     private final BooleanSupplier cancelled;
     private final SqlCatalog catalog;
     private final Map<String, List<List<Object>>> puts = new TreeMap<>();
@@ -59,12 +60,20 @@ final class SqlWriter {
     private SortedMap<String, SchemaDecoder> schemas;
     private Map<String, SqlTable> tables = Map.of();
     private int buffered;
+    private int stepsUntilErasing;
     private boolean warned;
 
     /** The last block of the tables, or -1; its hash; the last block of the logs; and the blocks that these lack. */
     record Mark(long height, Hash hash, long events, long skipped) {}
 
-    SqlWriter(Ledger ledger, Connection connection, String prefix, BooleanSupplier cancelled) throws SQLException {
+    SqlWriter(
+            Ledger ledger,
+            Connection connection,
+            String prefix,
+            List<Map.Entry<String, String>> derived,
+            BooleanSupplier cancelled)
+            throws SQLException {
+        this.derived = derived;
         this.ledger = ledger;
         this.connection = connection;
         this.position = prefix + "position";
@@ -103,6 +112,7 @@ final class SqlWriter {
             connection.rollback();
             return before;
         }
+        eraseDerived();
         if (!after.equals(before)) {
             catalog.execute(
                     "update " + position
@@ -114,6 +124,17 @@ final class SqlWriter {
         }
         connection.commit();
         return after;
+    }
+
+    private void eraseDerived() throws SQLException {
+        SqlTable entries = tables.get("attachments/entries");
+        if (entries != null && stepsUntilErasing-- == 0) {
+            for (Map.Entry<String, String> own : derived) {
+                catalog.execute("delete from " + own.getKey() + " where " + own.getValue() + " in (select id from "
+                        + entries.name() + " where erasure is not null)");
+            }
+            stepsUntilErasing = 60;
+        }
     }
 
     private Mark lock() throws SQLException {
@@ -190,6 +211,7 @@ final class SqlWriter {
                 return;
             }
             String table = entry.contract() + "/" + read.table().name();
+            stepsUntilErasing = table.equals("attachments/orders") ? 0 : stepsUntilErasing;
             if (read.value().isEmpty()) {
                 removals.computeIfAbsent(table, unused -> new ArrayList<>())
                         .add(List.of(entry.key().toArray()));

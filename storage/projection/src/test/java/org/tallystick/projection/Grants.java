@@ -4,9 +4,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
+import org.tallystick.contract.Personal;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
@@ -16,6 +19,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Unit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
@@ -51,6 +55,11 @@ public class Grants extends RecordContract {
 
     public record Agree(Signed<Consent> consent) implements Call<Long> {}
 
+    @Personal("benefits")
+    public record Bill(String name, Blob scan) {}
+
+    public record Prove(Attachment<Bill> bill) implements Call<Hash> {}
+
     public record Find(long order) implements Query<Optional<Give>> {}
 
     public record WhoAsks() implements Query<Optional<AccountId>> {}
@@ -81,6 +90,7 @@ public class Grants extends RecordContract {
             given.remove(context, withdraw.order());
         });
         call(Agree.class, (agree, context) -> context.accept(agree.consent()).number());
+        call(Prove.class, (prove, context) -> prove.bill().commitment());
         query(Find.class, (find, state) -> given.get(state, find.order()));
         query(WhoAsks.class, (who, state) -> state.reader());
         query(

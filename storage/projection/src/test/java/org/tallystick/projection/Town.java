@@ -21,6 +21,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -70,7 +71,8 @@ public final class Town {
                 .governance(new Governance(governors, 2, 2))
                 .contract(TokenContract.ID, 1)
                 .contract(AccessContract.ID, 1)
-                .contract(AccountsContract.ID, 1);
+                .contract(AccountsContract.ID, 1)
+                .contract(AttachmentsContract.ID, 1);
         LedgerBuilder builder = Ledger.builder();
         Stream.concat(Stream.of(new Grants()), Stream.of(more)).forEach(contract -> {
             genesis.contract(contract.ref());
