@@ -1,5 +1,5 @@
 #!/bin/sh
-# What HTTP, a projection and attacks cost: sh benchmarks/gateway.sh [http] [sql] [attacks]
+# What HTTP, a projection and attacks cost: sh benchmarks/gateway.sh [http] [sql] [attacks] [attachments]
 # Whether rows survive 30 kills: sh benchmarks/gateway.sh kills. Both sql and kills need PostgreSQL's programs.
 set -eu
 module=benchmarks

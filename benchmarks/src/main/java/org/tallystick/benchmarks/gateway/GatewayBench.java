@@ -33,14 +33,14 @@ public final class GatewayBench {
         this.gateway = gateway;
     }
 
-    /** Runs the parts that are named: {@code http}, {@code sql}, {@code attacks}, or {@code kills} alone. */
+    /** Runs the parts that are named: {@code http}, {@code sql}, {@code attacks}, {@code attachments}, or {@code kills} alone. */
     public static void main(String[] words) throws Exception {
-        List<String> all = List.of("http", "sql", "attacks");
+        List<String> all = List.of("http", "sql", "attacks", "attachments");
         List<String> parts = words.length == 0 ? all : List.of(words);
         if (parts.equals(List.of("kills"))) {
             System.exit(ProjectionKills.run(30) ? 0 : 1);
         } else if (!all.containsAll(parts)) {
-            System.err.println("Usage: gateway.sh [http] [sql] [attacks], or gateway.sh kills");
+            System.err.println("Usage: gateway.sh [http] [sql] [attacks] [attachments], or gateway.sh kills");
             System.exit(2);
         }
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("").reader(Town.id(TransferNodes.key(0)));
@@ -55,7 +55,9 @@ public final class GatewayBench {
                     TimeUnit.SECONDS.sleep(3);
                 }
             }
-            bench.measure(nodes.overHttp(gateway.uri()), 130);
+            try (AutoCloseable small = nodes.attachments(200_000)) {
+                bench.measure(nodes.overHttp(gateway.uri()), 130);
+            }
             bench.before = bench.measure(nodes.embedded(UNPACED), 130);
             for (int turn = 0; turn < 3 && parts.contains("http"); turn++) {
                 bench.compare("over HTTP", bench.measure(nodes.overHttp(gateway.uri()), 1));
@@ -65,6 +67,10 @@ public final class GatewayBench {
                 for (var attack : bench.attacks(0).entrySet()) {
                     bench.beside(attack.getKey(), attack.getValue().call(), 7);
                 }
+            }
+            for (int bytes :
+                    parts.contains("attachments") ? List.of(1_000, 1_000_000, 1_000, 1_000_000) : List.<Integer>of()) {
+                bench.beside("attachments of " + bytes + " bytes", nodes.attachments(bytes), 7);
             }
             if (parts.contains("sql")) {
                 bench.sql();
@@ -94,7 +100,7 @@ public final class GatewayBench {
     @SuppressWarnings("deprecation") // Java 17 has no threadId
     private static long serviceNanos() {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().matches(".*(gateway|projection|contract-queries).*"))
+                .filter(thread -> thread.getName().matches(".*(gateway|projection|attachments|contract-queries).*"))
                 .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
                 .sum();
     }

@@ -101,7 +101,7 @@ final class ProjectionKills {
         List<String> balances = new ArrayList<>();
         try (LedgerState.StateScan scan = ledger.state().scan()) {
             scan.forEach(entry -> {
-                if (entry.key().get(0) == 1) {
+                if (entry.contract().equals("token") && entry.key().get(0) == 1) {
                     balances.add(entry.key().toHex() + " "
                             + entry.value().orElseThrow().toBuffer().getLong());
                 }

@@ -27,7 +27,14 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -39,11 +46,15 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.Grants;
 import org.tallystick.schema.ValueJson;
+import org.tallystick.storage.attachments.FileAttachmentStore;
+import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** Validators in this process, on RocksDB and real sockets, and 200 clients that send transfers to the first. */
@@ -68,7 +79,9 @@ final class TransferNodes implements AutoCloseable {
                 .toList();
         Genesis.Builder genesis = Genesis.builder("gateway", BftEngine.NAME, Instant.EPOCH)
                 .contract(TokenContract.ID, 1)
-                .contract(new Grants().ref());
+                .contract(new Grants().ref())
+                .contract(AttachmentsContract.ID, 1)
+                .governance(new Governance(List.of(new Governor("first", payees.get(0), key(0).publicKey())), 1, 1));
         identities.forEach(one -> genesis.validator(one.validator(one.nodeId().shortHex())));
         List<InetSocketAddress> peers = new ArrayList<>();
         for (Identity identity : identities) {
@@ -77,6 +90,9 @@ final class TransferNodes implements AutoCloseable {
                     .identity(identity)
                     .contract(new Grants())
                     .engine(new BftEngine())
+                    .attachments(
+                            FileAttachmentStore.at(directory.resolve("attachments" + nodes.size())),
+                            FileKeyVault.at(directory.resolve("vault" + nodes.size()), new char[] {'x'}))
                     .storage(RocksDbStorage.at(directory.resolve("node" + nodes.size())))
                     .transport(NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(peers)));
             Stream.of(services).filter(service -> nodes.isEmpty()).forEach(node::service);
@@ -135,6 +151,27 @@ final class TransferNodes implements AutoCloseable {
                             return on.get() ? loop(client, on, paced) : CompletableFuture.completedFuture(null);
                         },
                         paced);
+    }
+
+    /** Eight clients that make calls with attachments as fast as these are taken; all nodes hold them. */
+    AutoCloseable attachments(int bytes) {
+        Call<?> holders = new SetClass(
+                new DataClass(first.nodeId().shortHex(), "benefits"),
+                1,
+                nodes.stream().map(node -> node.nodeId().key()).toList());
+        first.account(keys.get(0))
+                .call(new GovernanceContract.Propose(first.governance().proposal(holders)))
+                .join()
+                .resultOrThrow();
+        Grants.Bill bill = new Grants.Bill("name", Blob.of(Bytes.wrap(new byte[bytes])));
+        return RawHttp.clients(8, (index, on) -> {
+            while (on.getAsBoolean()) {
+                first.account(keys.get(index))
+                        .call(new Grants.Prove(Attachment.of(bill)))
+                        .join()
+                        .resultOrThrow();
+            }
+        });
     }
 
     /** The same clients, each with a connection to the gateway. */

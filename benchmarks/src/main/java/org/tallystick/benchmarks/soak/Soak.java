@@ -7,7 +7,15 @@ import picocli.CommandLine;
         name = "soak",
         description = "What a node bears.",
         mixinStandardHelpOptions = true,
-        subcommands = {Kills.class, Flips.class, DiskUse.class, Imports.class, Joins.class})
+        subcommands = {
+            Kills.class,
+            Flips.class,
+            DiskUse.class,
+            Imports.class,
+            Joins.class,
+            Erasures.class,
+            AttachmentSpeed.class
+        })
 final class Soak {
     private Soak() {}
 
