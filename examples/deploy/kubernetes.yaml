@@ -3,7 +3,8 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: tallystick}
 data:
-  TALLYSTICK_PEERS: ledger.breda.example:30303,ledger.cuijk.example:30303
+  TALLYSTICK_PEERS: ledger.breda.example:30303,ledger.cuijk.example:30303,ledger.delft.example:30303
+  TALLYSTICK_ANNOUNCE: 192.0.2.1:30303 # of the load balancer
   TALLYSTICK_GATEWAY_ADDRESSES: https://ledger.assen.example:8443
   TALLYSTICK_GATEWAY_LISTEN: 0.0.0.0:8443
   TALLYSTICK_GATEWAY_PUBLIC: metrics
@@ -68,13 +69,13 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: tallystick-peers}
+metadata: {name: tallystick-public}
 spec:
   type: LoadBalancer
   externalTrafficPolicy: Local # the policy below needs the peers' own addresses
   publishNotReadyAddresses: true # a node becomes ready only by meeting its peers
   selector: {app: tallystick}
-  ports: [{name: peers, port: 30303}]
+  ports: [{name: peers, port: 30303}, {name: https, port: 8443}]
 ---
 # A drain waits until an operator has seen that the other validators are online, and deletes the pod.
 apiVersion: policy/v1
@@ -96,6 +97,8 @@ spec:
       from: [{ipBlock: {cidr: 192.0.2.0/24}}] # the other organisations
     - ports: [{port: 8443}]
       from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
+    - ports: [{port: 8443}]
+      from: [{ipBlock: {cidr: 198.51.100.0/24}}] # the people who use the page
   egress:
     - ports: [{port: 30303}, {port: 53, protocol: UDP}, {port: 53}]
     - ports: [{port: 5432}]

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
@@ -27,6 +28,7 @@ import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.JdkProvider;
@@ -44,6 +46,8 @@ import org.tallystick.p2p.NettyTransport;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.spi.runtime.SystemRuntime;
+import org.tallystick.storage.attachments.FileAttachmentStore;
+import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
@@ -151,6 +155,15 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         return KeyFile.open(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
     }
 
+    /** A client of the organisation's account. */
+    public AccountClient client(Ledger ledger) {
+        return read(
+                Setting.ACCOUNT_ID,
+                id -> id.isEmpty()
+                        ? ledger.account(account())
+                        : ledger.account(AccountId.fromHex(id), List.of(account())));
+    }
+
     /** The store, not yet opened. */
     public RocksDbStorage storage() {
         return RocksDbStorage.at(file("store"));
@@ -177,7 +190,8 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     /** Begins a genesis with the engine bft, the built-in contracts, and the lowest version of each other contract. */
     public static Genesis.Builder founding(String network, List<Contract<?>> contracts) {
         Genesis.Builder genesis = Genesis.builder(network, BftEngine.NAME, SystemRuntime.CLOCK.instant());
-        Stream.of(TokenContract.ID, AccessContract.ID, AccountsContract.ID).forEach(id -> genesis.contract(id, 1));
+        Stream.of(TokenContract.ID, AccessContract.ID, AccountsContract.ID, AttachmentsContract.ID)
+                .forEach(id -> genesis.contract(id, 1));
         Set<ContractId> seen = new HashSet<>();
         contracts.stream()
                 .sorted(Comparator.comparingInt(Contract::version))
@@ -249,6 +263,9 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         contracts.forEach(node::contract);
         return node.genesis(genesis)
                 .identity(identity())
+                .attachments(
+                        FileAttachmentStore.at(file("attachments")),
+                        FileKeyVault.at(file("vault"), secret(Setting.PASSPHRASE_FILE)))
                 .engine(
                         switch (genesis.engine()) {
                             case PoaEngine.NAME -> new PoaEngine();

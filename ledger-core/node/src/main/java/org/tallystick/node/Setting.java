@@ -9,6 +9,7 @@ public enum Setting {
     GENESIS("genesis.json", "The genesis file"),
     KEYS("node.p12", "The file with the node's keys"),
     ACCOUNT("account.p12", "The file with the key that signs this organisation's calls"),
+    ACCOUNT_ID("", "The id of that account, if it began with another key"),
     PASSPHRASE_FILE("passphrase", "The file with the passphrase of the key files"),
     LISTEN("127.0.0.1:30303", "HOST:PORT on which other nodes connect"),
     ANNOUNCE("", "IP:PORT that other nodes should dial, if it is another"),

@@ -14,6 +14,7 @@ import org.tallystick.crypto.JdkProvider;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.testkit.node.NoTransport;
+import org.tallystick.testkit.store.InMemoryAttachments;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
@@ -30,10 +31,12 @@ public final class InMemoryLedger {
     @Bean
     LedgerBuilder inMemoryLedgerBuilder(List<Contract<?>> contracts) {
         Identity identity = Identity.of(key(), Optional.of(key()));
+        InMemoryAttachments attachments = new InMemoryAttachments();
         LedgerBuilder node = Ledger.builder()
                 .genesis(NodeSettings.alone(identity, governor.publicKey(), contracts))
                 .identity(identity)
                 .storage(new InMemoryStorage())
+                .attachments(attachments, attachments)
                 .transport(new NoTransport())
                 .engine(new BftEngine());
         contracts.forEach(node::contract);

@@ -104,6 +104,6 @@ public final class LedgerAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     AccountClient ledgerAccount(Ledger ledger, NodeSettings settings) {
-        return ledger.account(settings.account());
+        return settings.client(ledger);
     }
 }

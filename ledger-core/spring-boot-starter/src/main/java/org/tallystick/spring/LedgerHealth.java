@@ -28,7 +28,7 @@ record LedgerHealth(String status, Map<String, Object> details) {
 
     static LedgerHealth liveness(Ledger ledger) {
         Health health = ledger.health();
-        return new LedgerHealth(health.isLive() ? "UP" : "DOWN", Map.of("state", health.code()));
+        return new LedgerHealth(health.needsRestart() ? "DOWN" : "UP", Map.of("state", health.code()));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -69,7 +69,7 @@ final class LedgerMeters implements SmartLifecycle {
         figures.forEach((key, one) -> meters.computeIfAbsent(key, same -> register(key, one)));
     }
 
-    /** Micrometer cannot take a histogram that was counted elsewhere, so its parts are gauges under the same names. */
+    /** Micrometer cannot take a histogram that was counted elsewhere, so its parts are gauges. */
     private Meter register(List<?> key, Metrics.Series first) {
         String name = (first.family().replaceFirst("_total$", "") + first.suffix()).replace('_', '.');
         Tags tags = Tags.of(first.labels().entrySet().stream()

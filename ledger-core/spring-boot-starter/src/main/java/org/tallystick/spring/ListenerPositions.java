@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -16,8 +17,8 @@ interface ListenerPositions {
     /** The position of a listener; a new one gets {@code first}. */
     Position load(String listener, Position first);
 
-    /** Does some work and moves a listener to {@code next}, both or neither; nothing if it is there already. */
-    void advance(String listener, Position next, Runnable work);
+    /** Does some work and moves a listener to {@code next}, both or neither; nothing if it is there already. Throws if it is before {@code from}. */
+    void advance(String listener, Position from, Position next, Runnable work);
 
     /** For a ledger that ends with the process. */
     record InMemory(Map<String, Position> all) implements ListenerPositions {
@@ -27,7 +28,7 @@ interface ListenerPositions {
         }
 
         @Override
-        public void advance(String listener, Position next, Runnable work) {
+        public void advance(String listener, Position from, Position next, Runnable work) {
             work.run();
             all.put(listener, next);
         }
@@ -47,15 +48,16 @@ interface ListenerPositions {
 
         @Override
         public Position load(String listener, Position first) {
+            try {
+                sql.execute("select 1 from listener_positions where 1 = 0");
+            } catch (BadSqlGrammarException e) { // only now, as the user may lack the right
+                transactions.executeWithoutResult(
+                        status -> sql.execute(
+                                "create table listener_positions (chain_id varchar(64), listener varchar(100),"
+                                        + " block_height bigint not null, event_index integer not null, primary key (chain_id, listener))"));
+            }
             return transactions.execute(status -> {
-                sql.execute(
-                        "create table if not exists listener_positions (chain_id varchar(64), listener varchar(100),"
-                                + " block_height bigint not null, event_index integer not null, primary key (chain_id, listener))");
-                List<Position> found = sql.query(
-                        "select block_height, event_index from listener_positions where chain_id = ? and listener = ?",
-                        (row, number) -> new Position(row.getLong(1), row.getInt(2)),
-                        chain,
-                        listener);
+                List<Position> found = lock(listener);
                 if (found.isEmpty()) {
                     sql.update(
                             "insert into listener_positions values (?, ?, ?, ?)",
@@ -69,20 +71,31 @@ interface ListenerPositions {
         }
 
         @Override
-        public void advance(String listener, Position next, Runnable work) {
+        public void advance(String listener, Position from, Position next, Runnable work) {
             transactions.executeWithoutResult(status -> {
-                if (sql.update(
-                                "update listener_positions set block_height = ?, event_index = ? where chain_id = ? and listener = ? and (block_height, event_index) < (?, ?)",
-                                next.height(),
-                                next.index(),
-                                chain,
-                                listener,
-                                next.height(),
-                                next.index())
-                        == 1) {
+                Position stored = lock(listener).stream()
+                        .filter(one -> one.compareTo(from) >= 0)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalStateException("the database has gone back, and so does the listener"));
+                if (stored.compareTo(next) < 0) {
+                    sql.update(
+                            "update listener_positions set block_height = ?, event_index = ? where chain_id = ? and listener = ?",
+                            next.height(),
+                            next.index(),
+                            chain,
+                            listener);
                     work.run();
                 }
             });
+        }
+
+        private List<Position> lock(String listener) {
+            return sql.query(
+                    "select block_height, event_index from listener_positions where chain_id = ? and listener = ? for update",
+                    (row, number) -> new Position(row.getLong(1), row.getInt(2)),
+                    chain,
+                    listener);
         }
     }
 }

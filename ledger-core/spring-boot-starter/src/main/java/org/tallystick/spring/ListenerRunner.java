@@ -1,6 +1,8 @@
 package org.tallystick.spring;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
 import org.tallystick.api.Announced;
 import org.tallystick.api.Announced.Position;
@@ -37,6 +41,7 @@ final class ListenerRunner implements Runnable {
     private final ContractRecords records;
     private final CountDownLatch stopping;
     private long pauseSeconds = 1;
+    private Position reached;
 
     ListenerRunner(
             String name,
@@ -53,6 +58,17 @@ final class ListenerRunner implements Runnable {
             throw new SettingException(
                     "give the listener " + name + " one parameter: an event of a contract, or Announced of one");
         }
+        for (AnnotatedElement place : List.of(declared, declared.getDeclaringClass())) {
+            MergedAnnotations has = MergedAnnotations.from(place);
+            if (has.isPresent(Async.class)
+                    || has.get("org.springframework.transaction.annotation.Transactional")
+                            .getValue("propagation")
+                            .filter(how -> how.toString().matches("REQUIRES_NEW|NOT_SUPPORTED|NEVER"))
+                            .isPresent()) {
+                throw new SettingException("remove @Async or the propagation from the listener " + name
+                        + ": it must run in the transaction of its position");
+            }
+        }
         this.name = name;
         this.bean = bean;
         this.ledger = ledger;
@@ -66,9 +82,12 @@ final class ListenerRunner implements Runnable {
     @Override
     public void run() {
         try {
-            while (stopping.getCount() > 0) {
+            while (!stopping.await(20, TimeUnit.MILLISECONDS)) {
                 try {
-                    follow(positions.load(name, new Position(ledger.firstKept(), 0)));
+                    if (ledger.health().isRunning()) { // before that, a new node does not know its first block
+                        reached = positions.load(name, new Position(ledger.firstKept(), 0));
+                        follow(reached);
+                    }
                 } catch (RuntimeException | MalformedException | Error e) {
                     problem = Optional.of(e.getClass().getSimpleName());
                     LOG.warn("the listener {} failed, and is tried again in {} s", name, pauseSeconds, e);
@@ -84,7 +103,7 @@ final class ListenerRunner implements Runnable {
     private void follow(Position from) throws InterruptedException, MalformedException {
         for (long height = from.height(); stopping.getCount() > 0; ) {
             if (height > ledger.head().height()) {
-                problem = Optional.empty();
+                problem = height > ledger.head().height() + 1 ? Optional.of("ahead of the node") : Optional.empty();
                 stopping.await(20, TimeUnit.MILLISECONDS);
                 continue;
             }
@@ -119,7 +138,8 @@ final class ListenerRunner implements Runnable {
 
     private void advance(Position next, Runnable work) {
         if (stopping.getCount() > 0) {
-            positions.advance(name, next, work);
+            positions.advance(name, reached, next, work);
+            reached = next;
             problem = Optional.empty();
             pauseSeconds = 1;
         }

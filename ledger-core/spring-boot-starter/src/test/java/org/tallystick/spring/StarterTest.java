@@ -99,6 +99,15 @@ class StarterTest {
                         .containsExactly(1L, 2L, 3L);
             }
         }));
+        host.run(context -> {
+            JdbcTemplate sql = context.getBean(JdbcTemplate.class);
+            for (int rung = 4; rung <= 5; rung++) {
+                int all = rung;
+                context.getBean(AccountClient.class).call(new Bell.Ring(rung)).join();
+                await().until(() -> sql.queryForList("select * from notes").size() == all);
+                sql.execute("delete from notes; delete from listener_positions"); // as an old backup would
+            }
+        });
     }
 
     @Test

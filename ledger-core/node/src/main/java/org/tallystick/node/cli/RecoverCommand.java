@@ -1,21 +1,23 @@
 package org.tallystick.node.cli;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RecoveryResult;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
@@ -24,6 +26,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,17 +38,73 @@ import picocli.CommandLine.Parameters;
             "Each governor runs this with the same validators and passes FILE on. The last signature that is needed applies it."
         })
 final class RecoverCommand implements Remote {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Collects the signatures.")
-    private Path file;
+    @CommandLine.Mixin
+    private Signatures given;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "VALIDATOR", description = "Those that go on.")
-    private List<String> names;
+    /** The file with the signatures so far, and this governor's key. */
+    static final class Signatures {
+        @Parameters(index = "0", paramLabel = "FILE", description = "Collects the signatures.")
+        private Path file;
 
-    @Option(names = "--key", required = true, paramLabel = "FILE", description = "The recovery key.")
-    private Path key;
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "VALIDATOR", description = "Those that go on.")
+        private List<String> names;
 
-    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "Of that key. Default: the node's.")
-    private Path passphrase;
+        @Option(names = "--key", required = true, paramLabel = "FILE", description = "The recovery key.")
+        private Path key;
+
+        RecoveryCertificate read() throws IOException, MalformedException {
+            return RecoveryCertificate.decode(Bytes.wrap(Files.readAllBytes(file)));
+        }
+
+        RecoveryCertificate add(RecoveryStatement statement, NodeSettings settings)
+                throws IOException, MalformedException {
+            Set<TransactionSignature> signatures = new HashSet<>(Files.exists(file) ? read().signatures() : List.of());
+            if (!signatures.isEmpty() && !read().statement().equals(statement)) {
+                throw Exit.REJECTED.because(file + " names other validators, or another last block than "
+                        + statement.height() + "; nothing was signed");
+            }
+            PrivateKey signer = KeyFile.open(key, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
+            if (settings.genesis().governance().stream()
+                    .flatMap(all -> all.governors().stream())
+                    .noneMatch(one -> one.recoveryKey().equals(signer.publicKey()))) {
+                throw Exit.KEYS.because(key + " is not a recovery key of the genesis");
+            }
+            signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));
+            RecoveryCertificate certificate = RecoveryCertificate.of(statement, List.copyOf(signatures));
+            Files.write(file, certificate.encode().toArray());
+            return certificate;
+        }
+    }
+
+    @Command(name = "cosign", description = "Sign a recovery that another governor has begun, without a node.")
+    static final class Cosign implements Tallystick.Local {
+        @CommandLine.Mixin
+        private Signatures given;
+
+        @Override
+        public Reply run(Tallystick program) throws Exception {
+            RecoveryStatement statement = given.read().statement();
+            List<Validator> next = statement.config().validators().validators();
+            if (!next.stream()
+                    .map(Validator::name)
+                    .sorted()
+                    .toList()
+                    .equals(given.names.stream().sorted().toList())) {
+                throw Exit.REJECTED.because(given.file + " names other validators; nothing was signed");
+            }
+            given.add(statement, program.settings());
+            return Reply.ok(
+                    "Signed. Pass it on only if the others confirm block " + statement.height() + " and these keys:\n"
+                            + statement.block()
+                            + next.stream()
+                                    .map(one -> "\n" + one.name() + " " + one.key())
+                                    .collect(Collectors.joining()),
+                    "height",
+                    "" + statement.height(),
+                    "block",
+                    statement.block());
+        }
+    }
 
     @Override
     public Reply run(RunningNode node) throws Exception {
@@ -56,7 +115,7 @@ final class RecoverCommand implements Remote {
         BlockRef head = ledger.head();
         ValidatorSet next = new ValidatorSet(
                 ledger.config().epoch() + 1,
-                names.stream()
+                given.names.stream()
                         .map(node::validator)
                         .sorted(Comparator.comparing(Validator::key))
                         .toList());
@@ -65,30 +124,12 @@ final class RecoverCommand implements Remote {
                 head.hash(),
                 head.timestamp().toEpochMilli() + 1,
                 new LedgerConfig(next, ledger.config().parameters()));
-        Set<TransactionSignature> signatures = new HashSet<>();
-        if (Files.exists(file)) {
-            RecoveryCertificate begun = RecoveryCertificate.decode(Bytes.wrap(Files.readAllBytes(file)));
-            if (!begun.statement().equals(statement)) {
-                throw Exit.REJECTED.because(file + " names other validators, or another last block than "
-                        + head.height() + "; nothing was signed");
-            }
-            signatures.addAll(begun.signatures());
-        }
-        NodeSettings own = passphrase == null
-                ? node.settings()
-                : new NodeSettings("--", Map.of(Setting.PASSPHRASE_FILE, passphrase.toString()));
-        PrivateKey signer = KeyFile.open(key, "recovery", own.secret(Setting.PASSPHRASE_FILE));
-        Governance governors = node.governance().governance();
-        if (governors.governors().stream().noneMatch(one -> one.recoveryKey().equals(signer.publicKey()))) {
-            throw Exit.KEYS.because(key + " is not a recovery key of the genesis");
-        }
-        signatures.add(RecoveryCertificate.sign(statement, ledger.chainId(), signer));
-        RecoveryCertificate certificate = RecoveryCertificate.of(statement, List.copyOf(signatures));
-        Files.write(file, certificate.encode().toArray());
-        int missing = governors.recoveryThreshold() - signatures.size();
+        RecoveryCertificate certificate = given.add(statement, node.settings());
+        int missing = node.governance().governance().recoveryThreshold()
+                - certificate.signatures().size();
         if (missing > 0) {
             return Reply.ok(
-                    "Signed for block " + head.height() + ". Pass " + file + " on; signatures missing: " + missing
+                    "Signed for block " + head.height() + ". Pass " + given.file + " on; signatures missing: " + missing
                             + ".",
                     "missing",
                     missing);

@@ -98,7 +98,8 @@ final class RunCommand implements Local {
             Optional<Readiness> ready = ledger.governance().readiness(Duration.ofMinutes(10));
             if (ready.isPresent() && isAwaited(node, ready.get().key())) {
                 announcedUntil = ledger.now().plusSeconds(20);
-                ledger.account(node.settings().account())
+                node.settings()
+                        .client(ledger)
                         .call(new GovernanceContract.Ready(ready.get()))
                         .join()
                         .resultOrThrow();

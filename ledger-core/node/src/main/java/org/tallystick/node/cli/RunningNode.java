@@ -11,8 +11,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.crypto.KeyFile;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
@@ -27,21 +25,18 @@ record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contr
         @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
         private Path key;
 
-        @Option(names = "--account", paramLabel = "ID", description = "The account, if it began with another key.")
-        private String account;
-
         AccountClient at(RunningNode node) {
             Health health = node.ledger().health();
             if (!health.isRunning()) {
                 throw Exit.NOT_READY.because("nothing was sent. " + health.describe());
             }
-            PrivateKey signer = key == null
-                    ? node.settings().account()
-                    : KeyFile.open(
-                            key, NodeSettings.ACCOUNT_KEY, node.settings().secret(Setting.PASSPHRASE_FILE));
-            return account == null
-                    ? node.ledger().account(signer)
-                    : node.ledger().account(AccountId.fromHex(account), List.of(signer));
+            return key == null
+                    ? node.settings().client(node.ledger())
+                    : node.ledger()
+                            .account(KeyFile.open(
+                                    key,
+                                    NodeSettings.ACCOUNT_KEY,
+                                    node.settings().secret(Setting.PASSPHRASE_FILE)));
         }
     }
 

@@ -46,6 +46,7 @@ import picocli.CommandLine.ScopeType;
             GovernanceCommands.ProposeCalls.class,
             GovernanceCommands.CastVote.class,
             RecoverCommand.class,
+            RecoverCommand.Cosign.class,
             StoreCommands.BackUp.class,
             StoreCommands.Restore.class,
             StoreCommands.Verify.class,

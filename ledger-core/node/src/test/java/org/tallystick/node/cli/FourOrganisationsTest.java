@@ -73,8 +73,8 @@ class FourOrganisationsTest extends Terminal {
         ok("a", "recover signatures a b --key a/recovery.p12");
         assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
                 .isEqualTo(Exit.REJECTED);
+        ok("c", "cosign signatures a b --key c/recovery.p12");
         ok("b", "recover signatures b a --key b/recovery.p12");
-        ok("b", "recover signatures a b --key c/recovery.p12 --passphrase-file c/passphrase");
         add("a", 90);
         assertThat(ok("a", "repair")).contains("Damaged: 0");
     }
