@@ -16,7 +16,7 @@ jobs:
   verify:
     name: JDK ${{ matrix.java }}
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:

@@ -13,6 +13,7 @@ tests:
       - {series: 'tallystick_versions_missing', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_clock_ahead_seconds', values: '0+0x9 -600+0x10'}
       - {series: 'tallystick_projection_lag_seconds', values: '1+0x9 90+0x10'}
+      - {series: 'tallystick_attachments_open_orders', values: '0+0x9 1+0x10'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 10m
@@ -35,3 +36,4 @@ tests:
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
           - {value: 1, labels: '{alertname="TallystickClockWrong"}'}
           - {value: 1, labels: '{alertname="TallystickDatabaseBehind"}'}
+          - {value: 1, labels: '{alertname="TallystickAttachmentsBehind"}'}

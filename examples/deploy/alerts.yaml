@@ -46,3 +46,8 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "The lists are out of date", runbook: "operating.md#the-database-is-behind"}
+      - alert: TallystickAttachmentsBehind
+        expr: tallystick_attachments_open_orders > 0 or tallystick_attachments_missing > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "Attachments wait to be erased or fetched", runbook: "operating.md#attachments-wait"}

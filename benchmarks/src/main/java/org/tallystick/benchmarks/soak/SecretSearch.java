@@ -70,9 +70,9 @@ final class SecretSearch {
             keys.add(Bytes.copyOf(key));
             if (names.get(name) < 10_000 && sampled++ < SAMPLES) {
                 remnants.add(node.store().read(name, 0, names.get(name).intValue()));
-                new AesGcm(key)
-                        .open(0, remnants.get(remnants.size() - 1))
-                        .orElseThrow(); // or trying keys would show nothing
+                if (new AesGcm(key).open(0, remnants.get(remnants.size() - 1)).isEmpty()) {
+                    throw new IllegalStateException("a live key does not open its file, so trying keys shows nothing");
+                }
             }
         }
         for (Hash one : erased) {

@@ -27,6 +27,7 @@ import org.tallystick.codec.JsonText;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
+import org.tallystick.testkit.store.InMemoryAttachments;
 import org.yaml.snakeyaml.Yaml;
 
 /** The files of {@code examples/deploy}, as far as they can be checked without an engine or a cluster. */
@@ -111,8 +112,11 @@ class DeployFilesIT {
         Programs.run(new ProcessBuilder(
                 "promtool", "test", "rules", DEPLOY.resolve("alerts.test.yaml").toString()));
         List<Metrics.Series> real;
-        try (Ledger ledger =
-                Town.node(directory).service(SqlProjection.embedded(directory)).open()) {
+        InMemoryAttachments attachments = new InMemoryAttachments();
+        try (Ledger ledger = Town.node(directory)
+                .attachments(attachments, attachments)
+                .service(SqlProjection.embedded(directory))
+                .open()) {
             real = ledger.operations().metrics().series();
         }
         String rules = Files.readString(DEPLOY.resolve("alerts.yaml"));

@@ -243,7 +243,7 @@ final class HolderDuties {
     void fetch() throws IOException {
         node.files.damaged().forEach(commitment -> missing.putIfAbsent(commitment, node.runtime.nanoTime()));
         Set<PublicKey> failed = new HashSet<>(); // these are asked last
-        for (Map.Entry<Hash, Long> next : missing.entrySet()) {
+        for (Map.Entry<Hash, Long> next : List.copyOf(missing.entrySet())) {
             if (node.runtime.nanoTime() - next.getValue() >= 0 && node.isCurrent()) {
                 if (node.files.hasSound(next.getKey())
                         || node.files.verify(next.getKey())

@@ -14,13 +14,19 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Deposit;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
+import org.tallystick.testkit.store.InMemoryAttachments;
 import tools.jackson.databind.JsonNode;
 
 class GatewayAccessTest extends GatewayFixture {
@@ -140,5 +146,31 @@ class GatewayAccessTest extends GatewayFixture {
                 .isEqualTo("421");
         assertThat(status(raw("GET /health/live HTTP/1.1\nHost: 10.0.0.7:8443\n\n")))
                 .isEqualTo("200");
+    }
+
+    @Test
+    void personalDataIsForItsReadersAloneWhateverIsPublic() {
+        InMemoryAttachments attachments = new InMemoryAttachments();
+        gateway.publicScope("");
+        open(Town.node(directory).attachments(attachments, attachments));
+        Town.decide(
+                ledger,
+                new AttachmentRecords.SetClass(
+                        new Deposit.DataClass("Town hall", "benefits"),
+                        1,
+                        List.of(ledger.nodeId().key())));
+        String path = "/v1/attachments/"
+                + ledger.account(FAMILY)
+                        .call(new Grants.Prove(
+                                Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scanned"))))))
+                        .join()
+                        .resultOrThrow();
+        assertThat(Stream.of(path, path + "/scan").map(one -> outcome(get(one))))
+                .containsOnly("422 MayNotRead");
+        assertThat(get("/v1/transactions").body()).contains("Prove").doesNotContain("Jansen");
+        signIn(FAMILY);
+        assertThat(get(path).body() + get(path + "/scan").body()).contains("Jansen", "scanned");
+        token = null;
+        assertThat(Stream.of(path, "/v1/me").map(one -> outcome(get(one)))).containsOnly("401 NO_STATEMENT");
     }
 }
