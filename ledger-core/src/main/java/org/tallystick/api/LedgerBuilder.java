@@ -127,7 +127,10 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** The node's wall clock, such as one for tests. Without this call: the system's. Threads and timeouts do not use it. */
+    /**
+     * The node's wall clock, such as one for tests. Without this call: the system's. Threads and timeouts do not use it. When it
+     * moves ahead of the system's clock the node follows at once, so move it for all nodes together.
+     */
     public LedgerBuilder clock(Clock value) {
         clock = Objects.requireNonNull(value, "clock");
         return this;

@@ -28,7 +28,7 @@ public final class LedgerClock {
     public LedgerClock(NodeRuntime runtime, LongSupplier lastBlock) {
         this.runtime = runtime;
         this.lastBlock = lastBlock;
-        this.believedAt = steady();
+        this.believedAt = base();
         this.highest = runtime.wallClockMillis() - believedAt;
         Arrays.fill(ofBlocks, UNKNOWN);
     }
@@ -36,6 +36,11 @@ public final class LedgerClock {
     /** Milliseconds from an arbitrary origin, for what waits; never jumps. */
     public long steady() {
         return runtime.nanoTime() / 1_000_000;
+    }
+
+    /** The steady clock, moved on as far as the host has moved the wall clock on purpose. */
+    private long base() {
+        return steady() + runtime.shiftMillis();
     }
 
     /** The earliest time that the next block may have: what was valid until before is over. */
@@ -52,13 +57,13 @@ public final class LedgerClock {
     /** The time that the last blocks show; that of the host when they show none, or nearly the same. */
     private synchronized long ofBlocks(long host) {
         long newest = newest();
-        long time = steady() + newest;
+        long time = base() + newest;
         return newest == UNKNOWN || Math.abs(time - host) <= MAX_AHEAD_MS ? host : time;
     }
 
     /** The host's clock, without a jump ahead that is younger than half a minute and that no certified block confirms. */
     public synchronized long host() {
-        long steady = steady();
+        long steady = base();
         long offset = runtime.wallClockMillis() - steady;
         boolean jumped = offset > highest + MAX_AHEAD_MS;
         if (jumped && steady - believedAt >= DOUBT_MS) {
@@ -78,7 +83,7 @@ public final class LedgerClock {
      * can vote. Right after its parent it is always in time, or a ledger whose last block is ahead would halt.
      */
     public synchronized long tooEarly(BlockHeader block, long parentTime, boolean certified) {
-        long steady = steady();
+        long steady = base();
         long limit = host() + MAX_AHEAD_MS;
         long early = block.timestamp() - Math.max(Math.max(limit, parentTime + 1), steady + newest());
         boolean confirms = certified && block.timestamp() > limit;
@@ -91,7 +96,7 @@ public final class LedgerClock {
 
     /** A block has just been made. */
     public synchronized void heard(BlockHeader block) {
-        ofBlocks[(int) (block.height() % ofBlocks.length)] = block.timestamp() - steady();
+        ofBlocks[(int) (block.height() % ofBlocks.length)] = block.timestamp() - base();
     }
 
     private long newest() {
@@ -104,6 +109,6 @@ public final class LedgerClock {
         long newest = newest();
         return newest == UNKNOWN || wall < lastBlock.getAsLong()
                 ? Math.min(0, wall - lastBlock.getAsLong())
-                : Math.max(0, wall - steady() - newest);
+                : Math.max(0, wall - base() - newest);
     }
 }

@@ -14,6 +14,11 @@ public interface NodeRuntime extends AutoCloseable {
     /** Milliseconds since 1970-01-01T00:00Z. May jump; used only for timestamps and expiry. */
     long wallClockMillis();
 
+    /** How many ms the host has set the wall clock ahead on purpose. A node does not doubt a jump that this explains. */
+    default long shiftMillis() {
+        return 0;
+    }
+
     /** Nanoseconds from an arbitrary origin; never goes back. */
     long nanoTime();
 

@@ -89,6 +89,11 @@ public final class SystemRuntime implements NodeRuntime {
     }
 
     @Override
+    public long shiftMillis() {
+        return clock.equals(CLOCK) ? 0 : clock.millis() - CLOCK.millis();
+    }
+
+    @Override
     public long nanoTime() {
         return System.nanoTime();
     }
