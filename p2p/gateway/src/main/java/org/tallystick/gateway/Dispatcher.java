@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.tallystick.api.Ledger;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Takes a request through route, access, budget and worker to its answer. Thread-safe. */
@@ -17,11 +19,12 @@ final class Dispatcher {
 
     private final List<Route> routes = new ArrayList<>();
     private final Map<Route.Worker, Executor> workers = new EnumMap<>(Route.Worker.class);
-    private final PageFiles files = new PageFiles();
+    private final PageFiles files;
     private final WorkBudgets budgets;
     private final Readers readers;
 
     Dispatcher(Ledger ledger, HttpGateway.GatewaySettings settings, NodeRuntime runtime, WorkBudgets budgets) {
+        this.files = new PageFiles(settings.application());
         for (Route.Worker worker : Route.Worker.values()) {
             workers.put(
                     worker,
@@ -37,13 +40,33 @@ final class Dispatcher {
         routes.addAll(new ContractRoutes(ledger, settings.limits().timeout().dividedBy(2)).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.addAll(EventFeed.routes(ledger));
+        settings.application().map(Dispatcher::routeOf).ifPresent(routes::add);
         routes.add(Route.of(
                 "getOpenApi GET /v1/openapi.json",
                 Route.CLIENT,
                 Route.Worker.BLOCKS,
                 Object.class,
                 "This document",
-                request -> new OpenApi().describe(routes, ledger, request.audience.orElseThrow())));
+                request -> new OpenApi()
+                        .describe(
+                                routes.stream()
+                                        .filter(one -> !one.path().contains("app"))
+                                        .toList(),
+                                ledger,
+                                request.audience.orElseThrow())));
+    }
+
+    private static Route routeOf(WebApplication application) {
+        return Route.of(
+                "callApplication POST /app/{operation}", Route.CLIENT, Route.Worker.NONE, Object.class, "", request -> {
+                    if (request.reader.hash().equals(Hash.ZERO)) {
+                        throw new HttpProblem(
+                                401, "NO_STATEMENT", "sign in: send a signed statement as Authorization: Bearer");
+                    }
+                    return application
+                            .call(request.get("operation"), request.reader, Bytes.wrap(request.takeBody()))
+                            .thenApply(json -> new HttpAnswer(200, "application/json", json, false));
+                });
     }
 
     private static Executor bounded(Executor thread) {

@@ -72,11 +72,15 @@ final class GatewayRequest {
     }
 
     JsonNode json() throws MalformedException {
+        return JsonText.parse(takeBody());
+    }
+
+    byte[] takeBody() {
         if (!headers.get("content-type", "").startsWith("application/json")) {
             throw new HttpProblem(415, "MALFORMED", "send Content-Type: application/json");
         }
         byte[] once = body;
         body = null;
-        return JsonText.parse(once);
+        return once;
     }
 }

@@ -24,6 +24,7 @@ import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     static final int MAX_HEAD = 8 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
+    private static final int MAX_BODY = 4 << 20;
     private static final int FREE_READS = 16;
     private static final int MIN_BYTES_A_READ = 64;
     private static final String POLICY =
@@ -156,7 +158,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Room for the largest transaction in hexadecimal. */
     private int maxBody() {
-        return Math.min(2 * server.ledger.config().parameters().maxTransactionBytes() + 4 * MAX_HEAD, 4 << 20);
+        if (head != null
+                && head.uri().startsWith(Route.APP)
+                && server.settings.application().isPresent()) {
+            return MAX_BODY;
+        }
+
+        return Math.min(2 * server.ledger.config().parameters().maxTransactionBytes() + 4 * MAX_HEAD, MAX_BODY);
     }
 
     private static HttpProblem inPieces() {
@@ -198,7 +206,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         String origin = head.headers().get("origin");
         boolean foreign = origin == null
                 ? head.headers().get("sec-fetch-site", "").endsWith("-site")
-                        && !head.uri().equals("/") // an image or script
+                        && !List.of("/", Route.APP).contains(head.uri()) // an image or script
                 : !origin.equals(audience.orElse(null))
                         && !server.settings.origins().contains(origin);
         if (foreign) {

@@ -41,6 +41,7 @@ public final class HttpGateway implements LedgerService {
     private final Set<String> origins = new HashSet<>();
     private Optional<SSLContext> tls = Optional.empty();
     private GatewayLimits limits = GatewayLimits.DEFAULT;
+    private Optional<WebApplication> application = Optional.empty();
     private volatile GatewayServer server;
 
     private HttpGateway(String host, int port) {
@@ -109,6 +110,11 @@ public final class HttpGateway implements LedgerService {
         return configure(() -> publicScopes.add(scope));
     }
 
+    /** Serves the pages and operations of the host under {@code /app/}. */
+    public HttpGateway application(WebApplication value) {
+        return configure(() -> application = Optional.of(value));
+    }
+
     /** Replaces {@link GatewayLimits#DEFAULT}. */
     public HttpGateway limits(GatewayLimits value) {
         return configure(() -> limits = Objects.requireNonNull(value, "limits"));
@@ -153,7 +159,8 @@ public final class HttpGateway implements LedgerService {
                     "a gateway on " + host + " needs TLS and its public address; give both, or listen on 127.0.0.1");
         }
         configure(() -> server = new GatewayServer(
-                        ledger, new GatewaySettings(local, tls, addresses, origins, readers, publicScopes, limits))
+                        ledger,
+                        new GatewaySettings(local, tls, addresses, origins, readers, publicScopes, limits, application))
                 .start());
     }
 
@@ -172,5 +179,6 @@ public final class HttpGateway implements LedgerService {
             Set<String> origins,
             Set<AccountId> readers,
             Set<String> publicScopes,
-            GatewayLimits limits) {}
+            GatewayLimits limits,
+            Optional<WebApplication> application) {}
 }

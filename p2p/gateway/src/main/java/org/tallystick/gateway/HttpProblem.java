@@ -49,6 +49,8 @@ final class HttpProblem extends RuntimeException {
             return new HttpProblem(400, "MALFORMED", String.valueOf(fault.getMessage()));
         } else if (fault instanceof RevertedException reverted) {
             return new HttpProblem(422, reverted.code(), reverted.getMessage());
+        } else if (fault instanceof WebApplication.Refusal) {
+            return new HttpProblem(422, fault.getMessage(), "the application refuses this");
         } else if (fault instanceof LedgerBusyException) {
             return busy(fault.getMessage());
         } else if (fault instanceof LedgerClosedException || fault instanceof InterruptedException) {

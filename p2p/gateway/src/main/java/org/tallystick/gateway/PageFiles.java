@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPOutputStream;
 import org.tallystick.model.Bytes;
@@ -25,30 +28,52 @@ final class PageFiles {
             "/data.js",
             "/words.js");
 
-    private static final Map<String, String> TYPES =
-            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
+    private static final Map<String, String> TYPES = Map.of(
+            "html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml", "csv", "text/csv");
 
     private final Map<String, HttpAnswer> loaded = new ConcurrentHashMap<>();
 
+    private final Map<String, URL> sources = new HashMap<>();
+
+    PageFiles(Optional<WebApplication> application) {
+        PATHS.stream()
+                .map(PageFiles::fileOf)
+                .forEach(path -> sources.put(path, PageFiles.class.getResource(path.substring(1))));
+        application.ifPresent(own -> own.files().forEach((name, source) -> {
+            if (source == null || typeOf(name) == null) {
+                throw new IllegalArgumentException(
+                        "the file " + name + " must exist and end in one of " + TYPES.keySet());
+            }
+            sources.put(Route.APP + name, source);
+        }));
+    }
+
+    private static String fileOf(String path) {
+        return path.endsWith("/") ? path + "index.html" : path;
+    }
+
+    private static String typeOf(String name) {
+        return TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+    }
+
     boolean has(String path) {
-        return PATHS.contains(path);
+        return sources.containsKey(fileOf(path));
     }
 
     HttpAnswer serve(GatewayRequest request) {
-        String name = request.path.equals("/") ? "index.html" : request.path.substring(1);
+        String name = fileOf(request.path);
         boolean gzip = request.headers.get("accept-encoding", "").contains("gzip");
         return loaded.computeIfAbsent(name + gzip, unused -> load(name, gzip));
     }
 
-    private static HttpAnswer load(String name, boolean gzip) {
+    private HttpAnswer load(String name, boolean gzip) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (InputStream in = PageFiles.class.getResourceAsStream(name);
+        try (InputStream in = sources.get(name).openStream();
                 OutputStream out = gzip ? new GZIPOutputStream(bytes) : bytes) {
             in.transferTo(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new HttpAnswer(
-                200, TYPES.get(name.split("\\.")[1]) + "; charset=utf-8", Bytes.wrap(bytes.toByteArray()), gzip);
+        return new HttpAnswer(200, typeOf(name) + "; charset=utf-8", Bytes.wrap(bytes.toByteArray()), gzip);
     }
 }

@@ -29,6 +29,7 @@ record Route(
     static final String PUBLIC = "public";
     static final String ALL = "";
     static final String CLIENT = "client";
+    static final String APP = "/app/";
     static final String BYTES = "application/octet-stream";
     static final String CONTRACT = "contracts/{contract}/{name}";
 

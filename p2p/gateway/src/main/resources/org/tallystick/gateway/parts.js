@@ -157,14 +157,17 @@ export function problem(error) {
 export const output = () => el('div', { role: 'status', tabindex: -1 });
 
 /** A button that does its work once at a time, and shows the result or the problem. In a form it needs valid fields. */
-export function action(word, result, work, primary = true) {
-  const button = el(primary ? 'button.primary' : 'button', t(word));
+export const action = (word, ...rest) => actionButton(t(word), ...rest);
+
+/** The same with any text, and with another way to show a problem. */
+export function actionButton(text, result, work, primary = true, explain = problem) {
+  const button = el(primary ? 'button.primary' : 'button', text);
   button.onclick = async event => {
     event.preventDefault();
     if (button.ariaDisabled || event.detail > 1 || button.form?.reportValidity() === false) return;
     button.ariaDisabled = true;
     fill(result, el('p.soft', t('working')));
-    fill(result, await work().catch(problem));
+    fill(result, await work().catch(explain));
     result.scrollIntoView({ block: 'nearest' });
     button.ariaDisabled = null;
   };

@@ -209,8 +209,11 @@ export class Key {
     }
   }
 
+  /** The key that 32 secret bytes stand for, as Java's PrivateKey.fromSeed. */
+  static fromSeed(seed) { return Key.fromPem(btoa(String.fromCharCode(...fromHex('302e020100300506032b657004220420'), ...seed))); }
+
   static async #of(secret, raw) {
-    return Object.assign(new Key(), { secret, publicKey: `ed25519:${toHex(raw)}`, account: await sha256(tag('acct'), 1, raw) });
+    return Object.assign(new Key(), { secret, publicKey: `ed25519:${toHex(raw)}`, account: await accountOf(`ed25519:${toHex(raw)}`) });
   }
 
   static #stored(work) {
@@ -255,6 +258,9 @@ async function isSigned(key, signature, ...message) {
   return crypto.subtle.verify('Ed25519', verifier, signature, join(message));
 }
 
+/** The id of the account that began with a public key. */
+export const accountOf = publicKey => sha256(tag('acct'), 1, keyBytes(publicKey)[1]);
+
 /** The account under which a contract acts, such as that of the governors together. */
 export const contractAccount = name => sha256(tag('contr'), sized(2, utf8(name)));
 
@@ -266,10 +272,19 @@ export async function signTransaction({ chainId, sender, lane, sequence, validUn
   return { id, body: toHex(body), signatures: await signAll(keys, tag('tx/1'), chainId, id) };
 }
 
+const statementMessage = (chainId, schema, name, fields, signer) =>
+  [tag('state'), chainId, sized(2, utf8(schema.contract)), encode(schema, { type: 'named', of: [name] }, fields, name), signer];
+
+/** Whether a `Signed<name>` has signatures and all are right. Whether their keys are the signer's is for the caller to check. */
+export async function verifyStatement(chainId, schema, name, { statement, signer, signatures }) {
+  const message = statementMessage(chainId, schema, name, statement, signer);
+  const right = await Promise.all(signatures.map(one => isSigned(one.slice(0, -129), fromHex(one.slice(-128)), ...message)));
+  return right.length > 0 && right.every(Boolean);
+}
+
 /** Signs a record for another account to submit; gives the value of a field `Signed<name>`. Needs no gateway. */
 export async function signStatement(chainId, schema, name, fields, keys, signer = keys[0].account) {
-  const record = encode(schema, { type: 'named', of: [name] }, fields, name);
-  const signatures = await signAll(keys, tag('state'), chainId, sized(2, utf8(schema.contract)), record, signer);
+  const signatures = await signAll(keys, ...statementMessage(chainId, schema, name, fields, signer));
   return { ledger: chainId, contract: schema.contract, statement: fields, signer, signatures };
 }
 
@@ -529,6 +544,9 @@ class Client {
 
   /** The gateway's JSON for a path, such as `/v1/blocks`. */
   get(path, parameters) { return this.#post(parameters ? path + search(parameters) : path); }
+
+  /** The answer of the host's WebApplication to an operation. */
+  app(operation, fields = {}) { return this.#post(`/app/${operation}`, fields); }
 
   health() { return this.#reach(fetch(`${this.origin}/health/live`).then(response => response.json())); }
 

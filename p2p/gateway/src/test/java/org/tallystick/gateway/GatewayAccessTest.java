@@ -7,10 +7,13 @@ import static org.tallystick.projection.Town.FOUNDATION;
 import static org.tallystick.projection.Town.MUNICIPALITY;
 
 import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -172,5 +175,31 @@ class GatewayAccessTest extends GatewayFixture {
         assertThat(get(path).body() + get(path + "/scan").body()).contains("Jansen", "scanned");
         token = null;
         assertThat(Stream.of(path, "/v1/me").map(one -> outcome(get(one)))).containsOnly("401 NO_STATEMENT");
+    }
+
+    @Test
+    void anApplicationHasPublicFilesAndKnowsItsCallers() throws Exception {
+        URL page = Files.writeString(directory.resolve("page"), "Hello").toUri().toURL();
+        gateway.publicScope("client").application(new WebApplication() {
+            @Override
+            public Map<String, URL> files() {
+                return Map.of("index.html", page);
+            }
+
+            @Override
+            public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+                return operation.equals("size")
+                        ? CompletableFuture.completedFuture(Bytes.utf8(caller + " " + json.size()))
+                        : CompletableFuture.failedFuture(new WebApplication.Refusal("NoSuchThing"));
+            }
+        });
+        open();
+        assertThat(post("/app/size", "1".repeat(3 << 20)).body()).isEqualTo(Town.id(MUNICIPALITY) + " " + (3 << 20));
+        assertThat(outcome(post("/app/other", "{}"))).isEqualTo("422 NoSuchThing");
+        assertThat(status(raw("POST /app/size HTTP/1.1\nHost: HOST\nContent-Length: 4194305\n\n")))
+                .isEqualTo("413");
+        token = null;
+        assertThat(outcome(post("/app/size", "{}"))).isEqualTo("401 NO_STATEMENT");
+        assertThat(get("/app/").body()).isEqualTo("Hello");
     }
 }

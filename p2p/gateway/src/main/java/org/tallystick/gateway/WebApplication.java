@@ -1,0 +1,37 @@
+package org.tallystick.gateway;
+
+import java.net.URL;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.RevertedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/**
+ * A host's own pages and operations, which a gateway serves under {@code /app/} with its sign-in, limits and content policy.
+ * The pages can import {@code /tallystick.js} and {@code /parts.js}, and use {@code /page.css}.
+ */
+public interface WebApplication {
+    /** The public files by name, each ending in html, css, js, svg or csv; {@code /app/} shows {@code index.html}. Asked once. */
+    Map<String, URL> files();
+
+    /**
+     * Answers {@code POST /app/OPERATION} with JSON, within the gateway's timeout. Called on several threads; must not block.
+     *
+     * <p>The future may fail with {@link Refusal} or {@link RevertedException} (status 422), {@link IllegalArgumentException} (400),
+     * or {@link LedgerBusyException} (503).
+     *
+     * @param caller has signed in and may use the scope {@code client}; the application decides what else it may do
+     * @param json the unchecked body, at most 4 MiB
+     */
+    CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json);
+
+    /** The application refuses an operation. The message is a constant, which the client gets as {@code reason}. */
+    final class Refusal extends RuntimeException {
+        /** With a reason such as {@code WrongPin}. */
+        public Refusal(String reason) {
+            super(reason);
+        }
+    }
+}
