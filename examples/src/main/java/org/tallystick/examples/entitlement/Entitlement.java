@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
@@ -34,14 +35,24 @@ public final class Entitlement extends EntitlementRecords {
     private final StateMap<Owner, Right> rights = table("rights", Owner.class, Right.class);
     private final StateMap<Member, Card> cards = lookup("cards", Member.class, Card.class);
     private final StateMap<Member, Shop> shops = table("shops", Member.class, Shop.class);
-    private final StateMap<PaymentId, Payment> payments = table("payments", PaymentId.class, Payment.class);
+    private final StateMap<PaymentId, Payment> payments = lookup("payments", PaymentId.class, Payment.class);
     private final StateMap<Sold, Limits> limits = lookup("limits", Sold.class, Limits.class);
     private final StateMap<Sold, Amount> sold = lookup("sold", Sold.class, Amount.class);
     private final StateMap<Deadline, Boolean> deadlines = table("deadlines", Deadline.class, Boolean.class);
 
-    /** The rule for each call and query. */
+    private final StateMap<AccountId, Long> periods = lookup("periods", AccountId.class, Long.class); // the last closed
+    private final StateMap<PayoutId, Payout> payouts = lookup("payouts", PayoutId.class, Payout.class);
+    private final int lateDays;
+
+    /** Version 1, in which a shop has seven days to enter a sale. */
     public Entitlement() {
-        super("entitlement", 1);
+        this(1, 7);
+    }
+
+    /** A version in which a shop has so many days to enter a sale that it made offline or on paper. */
+    public Entitlement(int version, int lateDays) {
+        super("entitlement", version);
+        this.lateDays = lateDays;
         act(SetScheme.class, this::setScheme);
         act(SetLimits.class, (set, context) -> {
             requireIssuer(context, set.scheme(), Amount.ZERO);
@@ -67,7 +78,12 @@ public final class Entitlement extends EntitlementRecords {
         call(Cancel.class, this::cancel);
         act(Refund.class, this::refund);
         call(PayOut.class, this::payOut);
+        act(ClosePeriod.class, this::closePeriod);
+        act(Settle.class, this::settle);
+        act(Redeem.class, this::redeem);
+        act(ClaimBack.class, this::claimBack);
         act(Reimburse.class, this::reimburse);
+        query(CardOf.class, (of, state) -> cards.get(state, of.card()));
         query(
                 Due.class,
                 (due, state) -> deadlines.entries(state).first(100).stream()
@@ -96,9 +112,9 @@ public final class Entitlement extends EntitlementRecords {
         return now.minus(state.stoppedFor(now));
     }
 
-    private static void requireBeforeEnd(CallContext context, Plan plan) throws ContractRevert {
+    private static void requireBeforeEnd(CallContext context, Plan plan, Instant at) throws ContractRevert {
         Instant end = plan.end().plus(context.stoppedFor(context.timestamp()));
-        require(context.timestamp().isBefore(end), new OutsideTerm(plan.terms().from(), end));
+        require(at.isBefore(end), new OutsideTerm(plan.terms().from(), end));
     }
 
     private static void requireAtMost(Amount amount, Amount left, Reason otherwise) throws ContractRevert {
@@ -156,7 +172,7 @@ public final class Entitlement extends EntitlementRecords {
         Terms terms = plan.terms();
         requireIssuer(context, owner.scheme(), after.times(terms.cents()));
         require(plan.state() != State.CLOSED, new WrongState(plan.state()));
-        requireBeforeEnd(context, plan);
+        requireBeforeEnd(context, plan, context.timestamp());
         requireAtMost(after, terms.each(), new LimitReached(terms.each()));
         Amount others = plan.budget().granted().minus(before);
         requireAtMost(others.plus(after), terms.total(), new SoldOut(remaining(terms.total(), others)));
@@ -205,42 +221,68 @@ public final class Entitlement extends EntitlementRecords {
     }
 
     private Booking pay(Pay call, CallContext context) throws ContractRevert {
-        Consent consent = call.consent().statement();
-        Purchase purchase = consent.purchase();
-        PaymentId id = new PaymentId(call.consent().signer(), consent.number());
+        Purchase purchase = call.consent().statement().purchase();
+        PaymentId id = accept(context, call.consent(), purchase);
+        requireAdmitted(context, purchase);
+        return reserve(context, id, purchase, purchase.later() ? Booking.RESERVED : Booking.PAID, Optional.empty());
+    }
+
+    private void redeem(Redeem call, CallContext context) throws ContractRevert {
+        Pass pass = call.pass().statement();
+        Purchase purchase = new Purchase(pass.scheme(), context.sender(), call.product(), call.amount(), false);
+        PaymentId id = accept(context, call.pass(), purchase);
+        requireAdmitted(context, purchase);
+        requireAtMost(call.amount(), pass.upTo(), new AboveConsent(pass.upTo()));
+        require(call.soldAt().isAfter(context.timestamp().minus(Duration.ofDays(lateDays))), new TooLate(lateDays));
+        reserve(context, id, purchase, Booking.PAID, Optional.of(call.soldAt()));
+    }
+
+    private void claimBack(ClaimBack call, CallContext context) throws ContractRevert {
+        Pass pass = call.pass().statement();
+        requireIssuer(context, pass.scheme(), Amount.ZERO);
+        require(pass.submitter().isPresent(), new AboveConsent(Amount.ZERO));
+        Purchase bill = new Purchase(pass.scheme(), call.pass().signer(), new Product(""), pass.upTo(), false);
+        reserve(context, accept(context, call.pass(), bill), bill, Booking.CLAIMED, Optional.of(context.timestamp()));
+    }
+
+    private PaymentId accept(CallContext context, Signed<?> consent, Purchase purchase) throws ContractRevert {
+        PaymentId id = new PaymentId(consent.signer(), consent.statement().number());
         Optional<Payment> before = payments.get(context, id);
         if (before.isPresent() && before.get().purchase().equals(purchase)) {
             throw new ContractRevert(
                     new AlreadyBooked(before.get().booking(), before.get().at()));
         }
-        context.accept(call.consent());
+        context.accept(consent);
+        return id;
+    }
+
+    private void requireAdmitted(CallContext context, Purchase purchase) throws ContractRevert {
         Shop shop = shop(context, purchase);
         boolean offered = shop.products().isEmpty() || shop.products().contains(purchase.product());
         require(shop.admission() == Admission.ADMITTED && offered, new NotAdmitted(shop.admission()));
-        return reserve(context, id, purchase, purchase.later() ? Booking.RESERVED : Booking.PAID);
     }
 
     /** The holder takes the place of the shop, and is paid out like one. */
     private void reimburse(Reimburse call, CallContext context) throws ContractRevert {
         PaymentId id = new PaymentId(context.sender(), call.number());
-        reserve(
-                context,
-                id,
-                new Purchase(call.scheme(), id.card(), call.product(), call.amount(), false),
-                Booking.CLAIMED);
+        Purchase bill = new Purchase(call.scheme(), id.card(), call.product(), call.amount(), false);
+        reserve(context, id, bill, Booking.CLAIMED, Optional.empty());
     }
 
-    private Booking reserve(CallContext context, PaymentId id, Purchase purchase, Booking wanted)
+    /** A pass has {@code soldAt}. It needs no pause after the last payment: a second scan shows the same number. */
+    private Booking reserve(
+            CallContext context, PaymentId id, Purchase purchase, Booking wanted, Optional<Instant> soldAt)
             throws ContractRevert {
         Optional<Booking> earlier = payments.get(context, id).map(Payment::booking);
         require(earlier.isEmpty(), new WrongBooking(earlier));
-        requireOpen(context, purchase);
+        Instant at = soldAt.orElse(context.timestamp());
+        requireOpen(context, purchase, at.isAfter(context.timestamp()) ? context.timestamp() : at);
         Member member = new Member(purchase.scheme(), id.card());
         Card card = cards.get(context, member).orElseThrow(() -> new ContractRevert(new NoRight()));
         Owner owner = new Owner(purchase.scheme(), card.person());
         Right right = right(context, owner);
         require(right.active(), new Blocked());
-        Duration since = Duration.between(right.lastPayment(), context.timestamp());
+        Duration since = soldAt.isPresent() ? HELD : Duration.between(right.lastPayment(), context.timestamp());
         require(since.compareTo(REFUSED) >= 0, new TooSoon(right.lastPayment()));
         Amount left = right.budget().left();
         requireAtMost(purchase.amount(), left, new NotEnoughLeft(left));
@@ -251,17 +293,17 @@ public final class Entitlement extends EntitlementRecords {
         change(context, owner, 0, purchase.amount().units(), 0, 0);
         count(context, purchase, card.person(), purchase.amount().units());
         Instant due = running(context, context.timestamp()).plus(RESERVATION);
-        Payment payment = new Payment(purchase, card.person(), wanted, context.timestamp(), due, Amount.ZERO);
+        Payment payment = new Payment(purchase, card.person(), wanted, at, due, Amount.ZERO);
         return book(
                 context, id, payment, since.compareTo(HELD) < 0 && wanted != Booking.CLAIMED ? Booking.HELD : wanted);
     }
 
-    private void requireOpen(CallContext context, Purchase purchase) throws ContractRevert {
+    private void requireOpen(CallContext context, Purchase purchase, Instant at) throws ContractRevert {
         Plan plan = plan(context, purchase.scheme());
         Terms terms = plan.terms();
         require(plan.state() == State.ACTIVE, new WrongState(plan.state()));
-        require(!context.timestamp().isBefore(terms.from()), new OutsideTerm(terms.from(), terms.until()));
-        requireBeforeEnd(context, plan);
+        require(!at.isBefore(terms.from()), new OutsideTerm(terms.from(), terms.until()));
+        requireBeforeEnd(context, plan, at);
         requireAtMost(terms.smallest(), purchase.amount(), new TooSmall(terms.smallest()));
     }
 
@@ -396,7 +438,37 @@ public final class Entitlement extends EntitlementRecords {
         context.requireRole(PAYER, call.scheme().name(), cents);
         require(!due.isZero(), new NothingDue());
         shops.put(context, member, shop.plus(0, due.units()));
-        context.emit(new PaidOut(call.scheme(), call.shop(), cents));
+        long period = periods.get(context, context.sender()).orElse(0L) + 1;
+        PayoutId id = new PayoutId(context.sender(), period, member);
+        Amount before = payouts.get(context, id).map(Payout::units).orElse(Amount.ZERO);
+        putPayout(context, id, new Payout(before.plus(due), Settlement.ORDERED));
         return cents;
+    }
+
+    private void putPayout(CallContext context, PayoutId id, Payout payout) {
+        payouts.put(context, id, payout);
+        context.emit(new PaidOut(id, payout));
+    }
+
+    private void closePeriod(ClosePeriod call, CallContext context) throws ContractRevert {
+        context.requireRole(PAYER, call.scope(), Amount.ZERO);
+        if (call.period() == periods.get(context, context.sender()).orElse(0L) + 1) {
+            periods.put(context, context.sender(), call.period());
+            context.emit(new PeriodClosed(context.sender(), call.period()));
+        }
+    }
+
+    private void settle(Settle call, CallContext context) throws ContractRevert {
+        PayoutId id = call.payout();
+        context.requireRole(PAYER, id.payee().scheme().name(), Amount.ZERO);
+        long closed = periods.get(context, context.sender()).orElse(0L);
+        require(id.payer().equals(context.sender()) && id.period() <= closed, new NothingDue());
+        Payout payout = payouts.get(context, id).orElseThrow(() -> new ContractRevert(new NothingDue()));
+        if (call.settlement().compareTo(payout.settlement()) > 0) {
+            long back =
+                    call.settlement() == Settlement.RETURNED ? payout.units().units() : 0;
+            shops.update(context, id.payee(), Shop.NEW, old -> old.plus(0, -back));
+            putPayout(context, id, new Payout(payout.units(), call.settlement()));
+        }
     }
 }

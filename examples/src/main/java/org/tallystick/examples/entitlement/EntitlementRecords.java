@@ -110,7 +110,8 @@ public abstract class EntitlementRecords extends RecordContract {
 
     /** An account that pays from a right: a telephone, or a printed card. */
     public record Card(Hash person, Amount limit, Amount spent) {
-        Amount left() {
+        /** What its limit still allows. */
+        public Amount left() {
             return limit.minus(spent);
         }
 
@@ -151,6 +152,41 @@ public abstract class EntitlementRecords extends RecordContract {
             return Optional.of(purchase.shop());
         }
     }
+
+    /** A card's consent to one payment of at most an amount. Without a submitter any admitted shop can redeem it, once. */
+    public record Pass(Scheme scheme, Optional<AccountId> submitter, Amount upTo, long number, Instant validUntil)
+            implements Statement {}
+
+    /** A shop redeems a pass, now or for a sale of the last days. Sent again, it reverts with {@link AlreadyBooked} and its time. */
+    public record Redeem(Signed<Pass> pass, Product product, Amount amount, Instant soldAt) implements Call<Void> {}
+
+    /** As {@link Reimburse}, for a holder who sends no transactions: the issuer submits a pass that is made out to it. */
+    public record ClaimBack(Signed<Pass> pass) implements Call<Void> {}
+
+    /** What a payer transfers to a shop of a scheme in one of its periods, which count from 1. */
+    public record PayoutId(AccountId payer, long period, Member payee) {}
+
+    /** What the bank has done with a payout. */
+    public enum Settlement {
+        /** No statement has it yet. */
+        ORDERED,
+        /** It has left the payer's account. */
+        DEBITED,
+        /** It has come back, and is due again. */
+        RETURNED
+    }
+
+    /** The units of a payout, and how far it has got. */
+    public record Payout(Amount units, Settlement settlement) {}
+
+    /** Ends a period of the sender, who is a payer in the scope; its payouts never grow again. Repeating it changes nothing. */
+    public record ClosePeriod(@MaxBytes(64) String scope, long period) implements Call<Void> {}
+
+    /** The payer notes what the bank says of a payout. A settlement only moves forward, so repeating it changes nothing. */
+    public record Settle(PayoutId payout, Settlement settlement) implements Call<Void> {}
+
+    /** A card in a scheme. */
+    public record CardOf(Member card) implements Query<Optional<Card>> {}
 
     /** The card that paid, and the number in its consent: so a shop can ask what has become of a request. */
     public record PaymentId(AccountId card, long number) {}
@@ -217,7 +253,7 @@ public abstract class EntitlementRecords extends RecordContract {
     @AlwaysPossible
     public record Refund(PaymentId payment, Amount amount) implements Call<Void> {}
 
-    /** Notes that a shop is paid what it is due, and answers how many cents. */
+    /** Puts what a shop is due into the sender's open period, and answers how many cents. */
     public record PayOut(Scheme scheme, AccountId shop) implements Call<Amount> {}
 
     /** State, terms and totals of a scheme. */
@@ -245,8 +281,21 @@ public abstract class EntitlementRecords extends RecordContract {
     /** A payment was made, or has changed. */
     public record Booked(PaymentId id, Payment payment) implements Event {}
 
-    /** A shop is paid. */
-    public record PaidOut(Scheme scheme, AccountId shop, Amount cents) implements Event {}
+    /** A payout was ordered, has grown, or is settled. */
+    public record PaidOut(PayoutId id, Payout payout) implements Event {}
+
+    /** The payouts of a period can go to the bank. */
+    public record PeriodClosed(AccountId payer, long period) implements Event {}
+
+    /** The holder has consented to less. */
+    @Label(in = "en", value = "The holder agreed to at most {upTo}.")
+    @Label(in = "nl", value = "De houder gaf toestemming voor hooguit {upTo}.")
+    public record AboveConsent(Amount upTo) implements Reason {}
+
+    /** The sale was too long ago. */
+    @Label(in = "en", value = "A sale must be entered within {days} days.")
+    @Label(in = "nl", value = "Een verkoop moet binnen {days} dagen worden ingevoerd.")
+    public record TooLate(int days) implements Reason {}
 
     /** The scheme is not in a state for this; WAITING for one that nobody has begun. */
     @Label(in = "en", value = "This is not possible while the scheme is {state}.")
