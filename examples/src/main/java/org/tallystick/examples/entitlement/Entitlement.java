@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.Reason;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
@@ -73,6 +72,13 @@ public final class Entitlement extends EntitlementRecords {
         act(Issue.class, this::issue);
         act(Correct.class, this::correct);
         act(SetCard.class, this::setCard);
+        act(IssueCoupon.class, (coupon, context) -> {
+            requireIssuerOf(context, coupon.owner().scheme(), coupon.upTo());
+            if (cards.get(context, new Member(coupon.owner().scheme(), coupon.card()))
+                    .isEmpty()) {
+                putCard(context, coupon.owner(), coupon.card(), coupon.upTo(), true);
+            }
+        });
         call(Pay.class, this::pay);
         call(Confirm.class, this::confirm);
         call(Cancel.class, this::cancel);
@@ -83,6 +89,7 @@ public final class Entitlement extends EntitlementRecords {
         act(Redeem.class, this::redeem);
         act(ClaimBack.class, this::claimBack);
         act(Reimburse.class, this::reimburse);
+        query(ScanOf.class, this::scan);
         query(CardOf.class, (of, state) -> cards.get(state, of.card()));
         query(
                 Due.class,
@@ -107,18 +114,13 @@ public final class Entitlement extends EntitlementRecords {
                         shops.get(state, new Member(of.scheme(), of.shop())).orElse(Shop.NEW));
     }
 
-    /** The clock of terms, which stands still while the contract is stopped. */
-    private static Instant running(StateReader state, Instant now) {
-        return now.minus(state.stoppedFor(now));
-    }
-
-    private static void requireBeforeEnd(CallContext context, Plan plan, Instant at) throws ContractRevert {
-        Instant end = plan.end().plus(context.stoppedFor(context.timestamp()));
-        require(at.isBefore(end), new OutsideTerm(plan.terms().from(), end));
-    }
-
-    private static void requireAtMost(Amount amount, Amount left, Reason otherwise) throws ContractRevert {
-        require(amount.compareTo(left) <= 0, otherwise);
+    private Optional<AtTill> scan(ScanOf of, StateReader state) {
+        Scheme scheme = of.card().scheme();
+        Shop shop = shops.get(state, new Member(scheme, of.shop())).orElse(Shop.NEW);
+        return cards.get(state, of.card())
+                .flatMap(card -> rights.get(state, new Owner(scheme, card.person()))
+                        .map(right ->
+                                new AtTill(card, right, plans.get(state, scheme).orElseThrow(), shop.admission())));
     }
 
     private static void requireIssuer(CallContext context, Scheme scheme, Amount cents) throws ContractRevert {
@@ -185,7 +187,7 @@ public final class Entitlement extends EntitlementRecords {
         rights.put(context, owner, new Right(Budget.NONE, true, Instant.EPOCH));
         change(context, owner, call.amount().units(), 0, 0, 0);
         context.emit(new Granted(owner, call.amount(), true, ""));
-        putCard(context, owner, call.card(), AccessContract.ANY_AMOUNT);
+        putCard(context, owner, call.card(), AccessContract.ANY_AMOUNT, false);
     }
 
     private void correct(Correct call, CallContext context) throws ContractRevert {
@@ -208,15 +210,16 @@ public final class Entitlement extends EntitlementRecords {
         if (own.isEmpty()) {
             requireIssuerOf(context, owner.scheme(), call.upTo().isZero() ? Amount.ZERO : budget);
         }
-        putCard(context, owner, call.card(), call.upTo());
+        putCard(context, owner, call.card(), call.upTo(), false);
     }
 
     /** A card that belongs to another person stays theirs. */
-    private void putCard(CallContext context, Owner owner, AccountId account, Amount upTo) throws ContractRevert {
+    private void putCard(CallContext context, Owner owner, AccountId account, Amount upTo, boolean once)
+            throws ContractRevert {
         Member key = new Member(owner.scheme(), account);
         Optional<Card> old = cards.get(context, key);
         require(old.isEmpty() || old.get().person().equals(owner.person()), new AlreadyIssued(owner.person()));
-        cards.put(context, key, new Card(owner.person(), upTo, Amount.ZERO));
+        cards.put(context, key, new Card(owner.person(), upTo, Amount.ZERO, once));
         context.emit(new CardSet(owner, account, upTo));
     }
 
@@ -233,7 +236,8 @@ public final class Entitlement extends EntitlementRecords {
         PaymentId id = accept(context, call.pass(), purchase);
         requireAdmitted(context, purchase);
         requireAtMost(call.amount(), pass.upTo(), new AboveConsent(pass.upTo()));
-        require(call.soldAt().isAfter(context.timestamp().minus(Duration.ofDays(lateDays))), new TooLate(lateDays));
+        Duration age = Duration.between(call.soldAt(), context.timestamp());
+        require(age.toDays() < lateDays && age.toMinutes() > -15, new TooLate(lateDays));
         reserve(context, id, purchase, Booking.PAID, Optional.of(call.soldAt()));
     }
 
@@ -312,10 +316,6 @@ public final class Entitlement extends EntitlementRecords {
                 .orElse(Shop.NEW);
     }
 
-    private static Amount remaining(Amount limit, Amount used) {
-        return used.compareTo(limit) < 0 ? limit.minus(used) : Amount.ZERO;
-    }
-
     private void requireInStock(CallContext context, Purchase purchase, Hash person) throws ContractRevert {
         Sold all = new Sold(purchase.scheme(), purchase.product(), Optional.empty());
         Optional<Limits> limit = limits.get(context, all);
@@ -348,12 +348,16 @@ public final class Entitlement extends EntitlementRecords {
             earn(context, purchase, units);
         } else if (next == Booking.CANCELLED) {
             change(context, owner, 0, -units, 0, 0);
-            Member card = new Member(purchase.scheme(), id.card());
-            cards.put(context, card, cards.get(context, card).orElseThrow().spend(-units));
-            count(context, purchase, payment.person(), -units);
+            giveBack(context, id, payment, units);
         }
         note(context, id, payment.with(next, payment.refunded()));
         return next;
+    }
+
+    private void giveBack(CallContext context, PaymentId id, Payment payment, long units) {
+        Member card = new Member(payment.purchase().scheme(), id.card());
+        cards.put(context, card, cards.get(context, card).orElseThrow().spend(-units));
+        count(context, payment.purchase(), payment.person(), -units);
     }
 
     private void note(CallContext context, PaymentId id, Payment payment) {
@@ -392,10 +396,6 @@ public final class Entitlement extends EntitlementRecords {
                 there || payment.booking() == Booking.CLAIMED ? next : Booking.CANCELLED);
     }
 
-    private static boolean isDue(CallContext context, Payment payment) {
-        return !running(context, context.timestamp()).isBefore(payment.due());
-    }
-
     private Booking cancel(Cancel call, CallContext context) throws ContractRevert {
         Payment payment = open(context, call.payment());
         AccountId sender = context.sender();
@@ -424,7 +424,7 @@ public final class Entitlement extends EntitlementRecords {
         requireAtMost(call.amount(), left, new NotEnoughLeft(left));
         long units = call.amount().units();
         change(context, new Owner(purchase.scheme(), payment.person()), 0, 0, 0, units);
-        count(context, purchase, payment.person(), -units);
+        giveBack(context, call.payment(), payment, units);
         earn(context, purchase, -units);
         Amount all = payment.refunded().plus(call.amount());
         note(context, call.payment(), payment.with(Booking.PAID, all));
@@ -441,7 +441,7 @@ public final class Entitlement extends EntitlementRecords {
         long period = periods.get(context, context.sender()).orElse(0L) + 1;
         PayoutId id = new PayoutId(context.sender(), period, member);
         Amount before = payouts.get(context, id).map(Payout::units).orElse(Amount.ZERO);
-        putPayout(context, id, new Payout(before.plus(due), Settlement.ORDERED));
+        putPayout(context, id, new Payout(before.plus(due), Settlement.ORDERED, Hash.ZERO));
         return cents;
     }
 
@@ -468,7 +468,7 @@ public final class Entitlement extends EntitlementRecords {
             long back =
                     call.settlement() == Settlement.RETURNED ? payout.units().units() : 0;
             shops.update(context, id.payee(), Shop.NEW, old -> old.plus(0, -back));
-            putPayout(context, id, new Payout(payout.units(), call.settlement()));
+            putPayout(context, id, new Payout(payout.units(), call.settlement(), call.entry()));
         }
     }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Published;
@@ -12,6 +14,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -92,6 +95,28 @@ public abstract class EntitlementRecords extends RecordContract {
         }
     }
 
+    /** The clock of terms, which stands still while the contract is stopped. */
+    static Instant running(StateReader state, Instant now) {
+        return now.minus(state.stoppedFor(now));
+    }
+
+    static boolean isDue(CallContext context, Payment payment) {
+        return !running(context, context.timestamp()).isBefore(payment.due());
+    }
+
+    static void requireBeforeEnd(CallContext context, Plan plan, Instant at) throws ContractRevert {
+        Instant end = plan.end().plus(context.stoppedFor(context.timestamp()));
+        require(at.isBefore(end), new OutsideTerm(plan.terms().from(), end));
+    }
+
+    static Amount remaining(Amount limit, Amount used) {
+        return used.compareTo(limit) < 0 ? limit.minus(used) : Amount.ZERO;
+    }
+
+    static void requireAtMost(Amount amount, Amount left, Reason otherwise) throws ContractRevert {
+        require(amount.compareTo(left) <= 0, otherwise);
+    }
+
     static Amount add(Amount amount, long more) {
         return Amount.of(Math.addExact(amount.units(), more));
     }
@@ -108,15 +133,15 @@ public abstract class EntitlementRecords extends RecordContract {
     /** A shop or a card in a scheme. */
     public record Member(Scheme scheme, AccountId account) {}
 
-    /** An account that pays from a right: a telephone, or a printed card. */
-    public record Card(Hash person, Amount limit, Amount spent) {
+    /** An account that pays from a right: a telephone, a printed card, or a coupon, which pays {@code once}. */
+    public record Card(Hash person, Amount limit, Amount spent, boolean once) {
         /** What its limit still allows. */
         public Amount left() {
             return limit.minus(spent);
         }
 
         Card spend(long units) {
-            return new Card(person, limit, Amount.of(Math.max(0, spent.units() + units)));
+            return new Card(person, limit, once ? limit : Amount.of(Math.max(0, spent.units() + units)), once);
         }
     }
 
@@ -176,14 +201,20 @@ public abstract class EntitlementRecords extends RecordContract {
         RETURNED
     }
 
-    /** The units of a payout, and how far it has got. */
-    public record Payout(Amount units, Settlement settlement) {}
+    /** The units of a payout, how far it has got, and a mark of the bank's entry that says so. */
+    public record Payout(Amount units, Settlement settlement, Hash entry) {}
 
     /** Ends a period of the sender, who is a payer in the scope; its payouts never grow again. Repeating it changes nothing. */
     public record ClosePeriod(@MaxBytes(64) String scope, long period) implements Call<Void> {}
 
     /** The payer notes what the bank says of a payout. A settlement only moves forward, so repeating it changes nothing. */
-    public record Settle(PayoutId payout, Settlement settlement) implements Call<Void> {}
+    public record Settle(PayoutId payout, Settlement settlement, Hash entry) implements Call<Void> {}
+
+    /** What decides whether a card can pay at a shop. */
+    public record AtTill(Card card, Right right, Plan plan, Admission admission) {}
+
+    /** All that a till needs after a scan, from one state; empty for an unknown card. */
+    public record ScanOf(Member card, AccountId shop) implements Query<Optional<AtTill>> {}
 
     /** A card in a scheme. */
     public record CardOf(Member card) implements Query<Optional<Card>> {}
@@ -240,6 +271,9 @@ public abstract class EntitlementRecords extends RecordContract {
     /** Gives a card an amount to spend, zero for a lost one. From the issuer, or the person's card without a limit. */
     public record SetCard(Owner owner, AccountId card, Amount upTo) implements Call<Void> {}
 
+    /** The issuer gives a right a card for one payment. Repeating it changes nothing. */
+    public record IssueCoupon(Owner owner, AccountId card, Amount upTo) implements Call<Void> {}
+
     /** The shop submits a consent. Sent again, it reverts with what has become of the payment. */
     public record Pay(Signed<Consent> consent) implements Call<Booking> {}
 
@@ -292,7 +326,7 @@ public abstract class EntitlementRecords extends RecordContract {
     @Label(in = "nl", value = "De houder gaf toestemming voor hooguit {upTo}.")
     public record AboveConsent(Amount upTo) implements Reason {}
 
-    /** The sale was too long ago. */
+    /** The sale was too long ago, or is dated ahead. */
     @Label(in = "en", value = "A sale must be entered within {days} days.")
     @Label(in = "nl", value = "Een verkoop moet binnen {days} dagen worden ingevoerd.")
     public record TooLate(int days) implements Reason {}
