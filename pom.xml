@@ -42,6 +42,7 @@
     <module>ledger-core/spring-boot-starter</module>
     <module>benchmarks</module>
     <module>examples</module>
+    <module>examples/municipality</module>
   </modules>
 
   <properties>

@@ -1,0 +1,88 @@
+package org.tallystick.examples.municipality;
+
+import static org.tallystick.examples.municipality.TownService.require;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.examples.entitlement.EntitlementRecords.Budget;
+import org.tallystick.examples.entitlement.EntitlementRecords.Plan;
+import org.tallystick.examples.entitlement.EntitlementRecords.Scheme;
+import org.tallystick.examples.entitlement.EntitlementRecords.State;
+import org.tallystick.examples.entitlement.EntitlementRecords.Terms;
+import org.tallystick.examples.municipality.Casework.Offer;
+import org.tallystick.examples.municipality.Endpoint.Caller;
+import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+
+/** What the application beside every node offers: the schemes, signing in, and the journal for an auditor. */
+record CommonEndpoints(TownService town, TownNode node) {
+    record SchemeView(Scheme scheme, Offer offer, Terms terms, State state, boolean ended) {}
+
+    record About(String name, String help, Instant now, AccountId office, List<SchemeView> schemes) {}
+
+    /** In cents. What has lapsed is no part of {@code left}. */
+    record SchemeTotals(Scheme scheme, long granted, long paid, long refunded, long reserved, long left, long lapsed) {}
+
+    @Endpoint(Caller.ANYONE)
+    About about() {
+        return new About(
+                node.name(),
+                node.help(),
+                town.now(),
+                town.office.id(),
+                town.books.offers.keySet().stream()
+                        .map(scheme -> {
+                            Plan plan = town.plan(scheme);
+                            return new SchemeView(
+                                    scheme, town.offer(scheme), plan.terms(), plan.state(), town.hasEnded(plan));
+                        })
+                        .toList());
+    }
+
+    /** Gives the key in the caller's browser its role on the ledger for a working day. */
+    @Endpoint(Caller.ANYONE)
+    void signIn(AccountId caller, String ticket) {
+        String role = node.identities().roleOf(ticket).orElseThrow(() -> new Refusal("NotSignedIn"));
+        Instant until = town.now().plus(Duration.ofHours(12));
+        town.call(new AccessContract.Grant(
+                new AccessContract.Holder(role, caller, ""),
+                new AccessContract.Terms(Optional.of(until), Amount.ZERO)));
+    }
+
+    @Endpoint({Caller.OFFICER, Caller.AUDITOR})
+    List<SchemeTotals> totals() {
+        return town.books.offers.keySet().stream().map(this::totalsOf).toList();
+    }
+
+    private SchemeTotals totalsOf(Scheme scheme) {
+        Plan plan = town.plan(scheme);
+        Budget all = plan.budget();
+        long cents = plan.terms().cents();
+        long lapsed = town.hasEnded(plan) ? all.left().units() * cents : 0;
+        return new SchemeTotals(
+                scheme,
+                all.granted().units() * cents,
+                all.paid().units() * cents,
+                all.refunded().units() * cents,
+                all.reserved().units() * cents,
+                all.left().units() * cents - lapsed,
+                lapsed);
+    }
+
+    /** 5,000 lines after the first {@code skip}. */
+    @Endpoint(Caller.AUDITOR)
+    List<Books.JournalLine> journal(Scheme scheme, int skip) {
+        return town.books.journal(scheme).skip(skip).limit(5_000).toList();
+    }
+
+    @Endpoint(Caller.OFFICER)
+    synchronized void backUp() throws IOException {
+        require(node.isOperator(), "NotFound");
+        node.backUp(town.ledger);
+    }
+}

@@ -1,0 +1,312 @@
+package org.tallystick.examples.municipality;
+
+import static org.tallystick.examples.municipality.TownService.require;
+
+import java.text.Normalizer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.examples.entitlement.EntitlementRecords.Booking;
+import org.tallystick.examples.entitlement.EntitlementRecords.Cancel;
+import org.tallystick.examples.entitlement.EntitlementRecords.Correct;
+import org.tallystick.examples.entitlement.EntitlementRecords.Granted;
+import org.tallystick.examples.entitlement.EntitlementRecords.Member;
+import org.tallystick.examples.entitlement.EntitlementRecords.Owner;
+import org.tallystick.examples.entitlement.EntitlementRecords.Payment;
+import org.tallystick.examples.entitlement.EntitlementRecords.PaymentId;
+import org.tallystick.examples.entitlement.EntitlementRecords.PaymentOf;
+import org.tallystick.examples.entitlement.EntitlementRecords.Refund;
+import org.tallystick.examples.entitlement.EntitlementRecords.Right;
+import org.tallystick.examples.entitlement.EntitlementRecords.SetCard;
+import org.tallystick.examples.entitlement.EntitlementRecords.Settlement;
+import org.tallystick.examples.entitlement.EntitlementRecords.Shop;
+import org.tallystick.examples.entitlement.EntitlementRecords.ShopOf;
+import org.tallystick.examples.municipality.Books.Sale;
+import org.tallystick.examples.municipality.Casework.Business;
+import org.tallystick.examples.municipality.Casework.Child;
+import org.tallystick.examples.municipality.Casework.CostClaim;
+import org.tallystick.examples.municipality.Casework.Credential;
+import org.tallystick.examples.municipality.Casework.Family;
+import org.tallystick.examples.municipality.Casework.SetCredential;
+import org.tallystick.examples.municipality.Dossiers.Sheet;
+import org.tallystick.examples.municipality.Endpoint.Caller;
+import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** A family as it sees itself on its phone, and as the officer sees and corrects it. */
+record FamilyEndpoints(TownService town) {
+    private static final int MAX_CARDS = 200; // of a right, blocked ones included
+
+    /** A fixed list, because the reason stays on the ledger for good. */
+    enum Correction {
+        MISTAKE,
+        REVIEW
+    }
+
+    record Spending(AccountId card, String number, Instant at, String shop, Amount amount, Amount refunded) {}
+
+    record RightView(
+            Owner owner,
+            Amount left,
+            boolean active,
+            List<AccountId> phone,
+            int papers,
+            List<Granted> grants,
+            List<Spending> spent) {}
+
+    record ChildView(String name, String born, List<RightView> rights) {}
+
+    record Household(Hash id, String number, String name, String address, boolean activated) {}
+
+    record FamilyView(Household household, int edition, String iban, List<ChildView> children) {}
+
+    record Letter(Household household, String code) {}
+
+    record PhoneKey(Owner owner, AccountId card) {}
+
+    /** A code works once. Its use ends the earlier phone's sign-in, and blocks that phone's keys. */
+    @Endpoint(Caller.ANYONE)
+    void activate(AccountId caller, String code) {
+        Sheet<Family> family = town.dossiers.byLetter(code).orElseThrow(() -> new Refusal("UnknownCode"));
+        Credential old = town.books.credential(family.id());
+        if (!old.phone().equals(Optional.of(caller))) {
+            require(code.equals(town.dossiers.letter(family, old)), "UsedLetter");
+            require(!town.books.phones.containsKey(caller), "Overtaken");
+            changePhone(family, old, Optional.of(caller));
+        }
+    }
+
+    private void changePhone(Sheet<Family> family, Credential old, Optional<AccountId> phone) {
+        town.call(new SetCredential(family.id(), old, new Credential(old.edition() + 1, phone, 0)));
+        town.callAll(town.blocking(town.rightsOf(family.matter().children()), true));
+    }
+
+    /** Puts rights on keys that the phone has made, one for each. */
+    @Endpoint(Caller.HOLDER)
+    void linkKeys(AccountId caller, List<PhoneKey> keys) {
+        List<Owner> own =
+                new ArrayList<>(town.rightsOf(ownFamily(caller).matter().children()));
+        List<SetCard> calls = new ArrayList<>();
+        for (PhoneKey key : keys) {
+            require(own.remove(key.owner()), "NoRight");
+            Map<AccountId, Amount> cards = town.books.cards.getOrDefault(key.owner(), Map.of());
+            require(cards.size() < MAX_CARDS, "TooMany");
+            if (!cards.containsKey(key.card())) {
+                calls.addAll(town.blocking(List.of(key.owner()), true));
+                calls.add(new SetCard(key.owner(), key.card(), AccessContract.ANY_AMOUNT));
+            }
+        }
+        try {
+            town.callAll(calls);
+        } finally {
+            town.catchUp();
+            if (!town.books.phones.containsKey(caller)) { // it was reported lost meanwhile
+                town.callAll(keys.stream()
+                        .map(key -> new SetCard(key.owner(), key.card(), Amount.ZERO))
+                        .toList());
+            }
+        }
+    }
+
+    @Endpoint(Caller.HOLDER)
+    FamilyView myFamily(AccountId caller) {
+        return family(ownFamily(caller).id());
+    }
+
+    @Endpoint(Caller.HOLDER)
+    String movingCode(AccountId caller) {
+        return town.dossiers.letter(ownFamily(caller));
+    }
+
+    private Sheet<Family> ownFamily(AccountId caller) {
+        return town.dossiers.byPhone(caller).orElseThrow(() -> new Refusal("NotSignedIn"));
+    }
+
+    /** The first 50 with the text in a name, the address or the client number. */
+    @Endpoint(Caller.OFFICER)
+    List<Household> families(String search) {
+        String wanted = searchable(search);
+        return town.dossiers
+                .all(Family.class)
+                .filter(sheet -> {
+                    Family one = sheet.matter();
+                    return searchable(one.number()
+                                    + one.name()
+                                    + one.address()
+                                    + one.children().stream().map(Child::name).toList())
+                            .contains(wanted);
+                })
+                .map(this::household)
+                .sorted(Comparator.comparing(Household::name))
+                .limit(50)
+                .toList();
+    }
+
+    private static String searchable(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFD)
+                .replaceAll("[\\p{M} ]", "")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private Household household(Sheet<Family> sheet) {
+        Family family = sheet.matter();
+        return new Household(
+                sheet.id(),
+                family.number(),
+                family.name(),
+                family.address(),
+                town.books.credential(sheet.id()).phone().isPresent());
+    }
+
+    @Endpoint(Caller.OFFICER)
+    FamilyView family(Hash id) {
+        Sheet<Family> sheet = town.dossiers.get(id, Family.class);
+        return new FamilyView(
+                household(sheet),
+                town.books.credential(id).edition(),
+                sheet.matter().iban(),
+                sheet.matter().children().stream()
+                        .map(child -> new ChildView(
+                                child.name(),
+                                child.born(),
+                                town.rightsOf(List.of(child)).stream()
+                                        .map(this::view)
+                                        .toList()))
+                        .toList());
+    }
+
+    private RightView view(Owner owner) {
+        Right right = town.right(owner);
+        List<Spending> spent = town.books
+                .salesOf(owner)
+                .filter(one -> one.payment().booking() != Booking.CANCELLED
+                        && one.payment().booking() != Booking.CLAIMED)
+                .limit(50)
+                .map(this::spending)
+                .toList();
+        return new RightView(
+                owner,
+                right.budget().left(),
+                right.active(),
+                town.cardsOf(owner, true),
+                town.cardsOf(owner, false).size(),
+                town.books.grants.get(owner),
+                spent);
+    }
+
+    private Spending spending(Sale sale) {
+        Payment payment = sale.payment();
+        String shop = town.dossiers
+                .find(payment.purchase().shop().hash(), Business.class)
+                .map(one -> one.matter().name())
+                .orElse("");
+        return new Spending(
+                sale.id().card(),
+                Long.toString(sale.id().number()),
+                payment.at(),
+                shop,
+                payment.purchase().amount(),
+                payment.refunded());
+    }
+
+    /** Letters for 100 families without an activated phone, after a client number. Printing again gives the same codes. */
+    @Endpoint(Caller.OFFICER)
+    List<Letter> letters(String after) {
+        return town.dossiers
+                .all(Family.class)
+                .filter(one -> one.matter().number().compareTo(after) > 0
+                        && !household(one).activated())
+                .sorted(Comparator.comparing(one -> one.matter().number()))
+                .limit(100)
+                .map(this::letter)
+                .toList();
+    }
+
+    private Letter letter(Sheet<Family> family) {
+        return new Letter(household(family), town.dossiers.letter(family));
+    }
+
+    /** For a lost phone or letter: both stop working. */
+    @Endpoint(Caller.OFFICER)
+    Letter newLetter(Hash id) {
+        Sheet<Family> family = town.dossiers.get(id, Family.class);
+        changePhone(family, town.books.credential(id), Optional.empty());
+        return letter(family);
+    }
+
+    @Endpoint(Caller.OFFICER)
+    void correct(Owner owner, Amount granted, boolean active, Correction reason) {
+        town.call(new Correct(owner, granted, active, reason.name()));
+    }
+
+    /** Gives the family back all of a payment, at the payee's cost. */
+    @Endpoint(Caller.OFFICER)
+    void reverse(PaymentId payment) {
+        Payment found = town.ask(new PaymentOf(payment)).orElseThrow(() -> new Refusal("NotFound"));
+        Call<?> undo = found.booking() == Booking.PAID
+                ? new Refund(payment, found.purchase().amount().minus(found.refunded()))
+                : new Cancel(payment);
+        town.call(undo);
+    }
+
+    /** Erases all versions of the family's dossier, requests and questions; its own dossier last, so that this can be repeated. */
+    @Endpoint(Caller.OFFICER)
+    void eraseFamily(Hash id) {
+        for (Owner owner :
+                town.rightsOf(town.dossiers.get(id, Family.class).matter().children())) {
+            require(
+                    town.hasEnded(town.plan(owner.scheme()))
+                            || !town.right(owner).active(),
+                    "StillRunning");
+            require(town.right(owner).budget().reserved().isZero(), "StillOwed");
+        }
+        for (Sheet<CostClaim> claim : town.dossiers.claimsOf(id)) {
+            Member payee = new Member(
+                    claim.matter().owner().scheme(), claim.matter().payment().card());
+            Shop account = town.ask(new ShopOf(payee.scheme(), payee.account()));
+            require(account.earned().compareTo(account.paidOut()) <= 0, "StillOwed");
+            town.books.payouts.forEach((payout, state) ->
+                    require(!payout.payee().equals(payee) || state.settlement() != Settlement.ORDERED, "StillOwed"));
+        }
+        Stream<Hash> related = Stream.concat(
+                        town.dossiers.claimsOf(id).stream(), town.dossiers.questionsOf(id).stream())
+                .map(Sheet::id);
+        List<Hash> all = Stream.concat(related, Stream.of(id))
+                .flatMap(one -> town.dossiers.history(one).stream())
+                .map(Sheet::commitment)
+                .toList();
+        for (int from = 0; from < all.size(); from += AttachmentRecords.MAX_BATCH) {
+            town.call(new AttachmentRecords.Erase(
+                    all.subList(from, Math.min(from + AttachmentRecords.MAX_BATCH, all.size()))));
+        }
+    }
+
+    /** The last 50. */
+    @Endpoint(Caller.OFFICER)
+    List<AttachmentRecords.ErasureReceipt> erasures() {
+        return town.books.erasures.stream()
+                .limit(50)
+                .flatMap(order -> town.ask(new AttachmentRecords.ReceiptOf(order)).stream())
+                .toList();
+    }
+
+    @Endpoint(Caller.OFFICER)
+    byte[] receipt(long order) {
+        return town.ledger
+                .prove(new AttachmentRecords.ReceiptOf(order))
+                .join()
+                .resultOrThrow()
+                .toBytes()
+                .toArray();
+    }
+}

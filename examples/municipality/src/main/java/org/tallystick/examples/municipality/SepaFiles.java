@@ -1,0 +1,154 @@
+package org.tallystick.examples.municipality;
+
+import static org.tallystick.examples.municipality.TownService.require;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.iban4j.IbanUtil;
+import org.tallystick.gateway.WebApplication.Refusal;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** Writes credit transfers (ISO 20022 pain.001.001.09) from the town's account, and reads its statements (camt.053.001.08). */
+record SepaFiles(String name, String iban) {
+    private static final String CAMT = "urn:iso:std:iso:20022:tech:xsd:camt.053.001.08";
+
+    record CreditTransfer(String reference, String name, String iban, long cents, String text) {}
+
+    /** A booked transaction that has an end-to-end reference; {@code cents} is -1 unless it states an amount in euros. */
+    record StatementLine(String reference, long cents, boolean debit, boolean returned, String booking) {}
+
+    /** The IBAN without spaces; refused if its form or check digits are wrong. */
+    static String requireIban(String typed) {
+        String iban = typed.replace(" ", "").toUpperCase(Locale.ROOT);
+        require(iban.matches("[A-Z0-9]{15,34}") && IbanUtil.isValid(iban), "BadIban");
+        return iban;
+    }
+
+    /** The same arguments give the same bytes, so the bank knows a file that it gets twice. */
+    String write(String id, Instant made, LocalDate execution, List<CreditTransfer> transfers) {
+        String totals = "<NbOfTxs>" + transfers.size() + "</NbOfTxs><CtrlSum>"
+                + euros(transfers.stream().mapToLong(CreditTransfer::cents).sum()) + "</CtrlSum>";
+        return """
+    <?xml version="1.0" encoding="UTF-8"?>
+    <Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.001.001.09"><CstmrCdtTrfInitn>
+    <GrpHdr><MsgId>%1$s</MsgId><CreDtTm>%2$s</CreDtTm>%3$s<InitgPty><Nm>%4$s</Nm></InitgPty></GrpHdr>
+    <PmtInf><PmtInfId>%1$s</PmtInfId><PmtMtd>TRF</PmtMtd><BtchBookg>false</BtchBookg>%3$s
+    <PmtTpInf><SvcLvl><Cd>SEPA</Cd></SvcLvl></PmtTpInf><ReqdExctnDt><Dt>%5$s</Dt></ReqdExctnDt>
+    <Dbtr><Nm>%4$s</Nm></Dbtr><DbtrAcct><Id><IBAN>%6$s</IBAN></Id></DbtrAcct>
+    <DbtrAgt><FinInstnId><Othr><Id>NOTPROVIDED</Id></Othr></FinInstnId></DbtrAgt><ChrgBr>SLEV</ChrgBr>
+    %7$s</PmtInf></CstmrCdtTrfInitn></Document>
+    """.formatted(
+                        id,
+                        made.truncatedTo(ChronoUnit.SECONDS),
+                        totals,
+                        latin(name),
+                        execution,
+                        iban,
+                        transfers.stream().map(SepaFiles::element).collect(Collectors.joining()));
+    }
+
+    private static String element(CreditTransfer one) {
+        return """
+    <CdtTrfTxInf><PmtId><EndToEndId>%s</EndToEndId></PmtId><Amt><InstdAmt Ccy="EUR">%s</InstdAmt></Amt>
+    <Cdtr><Nm>%s</Nm></Cdtr><CdtrAcct><Id><IBAN>%s</IBAN></Id></CdtrAcct><RmtInf><Ustrd>%s</Ustrd></RmtInf></CdtTrfTxInf>
+    """.formatted(one.reference(), euros(one.cents()), latin(one.name()), one.iban(), latin(one.text()));
+    }
+
+    private static BigDecimal euros(long cents) {
+        return BigDecimal.valueOf(cents, 2);
+    }
+
+    /** 1 to 70 of the characters that all SEPA banks take. None of them needs escaping in XML. */
+    private static String latin(String text) {
+        String plain = Normalizer.normalize(text, Normalizer.Form.NFD)
+                .replaceAll("(?<=.)\\p{M}", "")
+                .replace('&', '+')
+                .replace('ı', 'i')
+                .replaceAll("[^A-Za-z0-9/?:().,'+ -]", ".");
+        return plain.substring(0, Math.min(70, plain.length()));
+    }
+
+    List<StatementLine> read(byte[] file) {
+        List<Element> statements =
+                at(parse(file), "Document/BkToCstmrStmt/Stmt").toList();
+        require(!statements.isEmpty(), "BadStatement");
+        List<Element> own = statements.stream()
+                .filter(one -> text(one, "Acct/Id/IBAN").equals(iban))
+                .toList();
+        require(!own.isEmpty(), "OtherAccount");
+        return own.stream()
+                .flatMap(one -> at(one, "Ntry"))
+                .filter(entry -> text(entry, "Sts/Cd").equals("BOOK"))
+                .flatMap(SepaFiles::lines)
+                .toList();
+    }
+
+    private static Stream<StatementLine> lines(Element entry) {
+        List<Element> details = at(entry, "NtryDtls/TxDtls").toList();
+        return details.stream().map(one -> {
+            long cents = Stream.of(
+                            at(one, "Amt"),
+                            at(one, "AmtDtls/TxAmt/Amt"),
+                            at(entry, "Amt").filter(any -> details.size() == 1))
+                    .flatMap(same -> same)
+                    .findFirst()
+                    .filter(amount -> amount.getAttribute("Ccy").equals("EUR"))
+                    .map(amount -> amount.getTextContent().strip())
+                    .filter(amount -> amount.matches("\\d{1,12}(\\.\\d{1,2}0{0,3})?"))
+                    .map(amount -> new BigDecimal(amount).movePointRight(2).longValueExact())
+                    .orElse(-1L);
+            boolean debit = (text(one, "CdtDbtInd") + text(entry, "CdtDbtInd")).startsWith("DBIT");
+            boolean marked = at(one, "RtrInf").findAny().isPresent()
+                    || text(entry, "RvslInd").matches("true|1");
+            return new StatementLine(
+                    text(one, "Refs/EndToEndId"),
+                    cents,
+                    debit && !marked,
+                    !debit && marked,
+                    text(entry, "BookgDt") + text(entry, "AcctSvcrRef"));
+        });
+    }
+
+    private static Node parse(byte[] file) {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            factory.setAttribute("jdk.xml.maxElementDepth", "50");
+            DocumentBuilder builder = factory.newDocumentBuilder();
+            builder.setErrorHandler(new DefaultHandler()); // the usual one prints pieces of the file
+            return builder.parse(new ByteArrayInputStream(file));
+        } catch (IOException | SAXException | ParserConfigurationException e) {
+            throw new Refusal("BadStatement");
+        }
+    }
+
+    private static Stream<Element> at(Node from, String path) {
+        String[] steps = path.split("/", 2);
+        return Stream.iterate(from.getFirstChild(), Objects::nonNull, Node::getNextSibling)
+                .filter(one -> CAMT.equals(one.getNamespaceURI()) && steps[0].equals(one.getLocalName()))
+                .flatMap(one -> steps.length == 1 ? Stream.of((Element) one) : at(one, steps[1]));
+    }
+
+    private static String text(Node from, String path) {
+        return at(from, path)
+                .findFirst()
+                .map(one -> one.getTextContent().strip())
+                .orElse("");
+    }
+}

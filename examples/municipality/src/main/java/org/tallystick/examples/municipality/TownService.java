@@ -1,0 +1,175 @@
+package org.tallystick.examples.municipality;
+
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.RevertedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.examples.entitlement.EntitlementRecords.CardOf;
+import org.tallystick.examples.entitlement.EntitlementRecords.Member;
+import org.tallystick.examples.entitlement.EntitlementRecords.Owner;
+import org.tallystick.examples.entitlement.EntitlementRecords.Plan;
+import org.tallystick.examples.entitlement.EntitlementRecords.PlanOf;
+import org.tallystick.examples.entitlement.EntitlementRecords.Right;
+import org.tallystick.examples.entitlement.EntitlementRecords.RightOf;
+import org.tallystick.examples.entitlement.EntitlementRecords.Scheme;
+import org.tallystick.examples.entitlement.EntitlementRecords.SetCard;
+import org.tallystick.examples.entitlement.EntitlementRecords.State;
+import org.tallystick.examples.municipality.Casework.Child;
+import org.tallystick.examples.municipality.Casework.Offer;
+import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** What all endpoints work with: the ledger as the organisation's own account, and the indexes. Thread-safe; methods block. */
+final class TownService {
+    static final ZoneId ZONE = ZoneId.of("Europe/Amsterdam");
+
+    final Ledger ledger;
+    final PrivateKey key;
+    final AccountClient office;
+    final Books books;
+    final Dossiers dossiers = new Dossiers(this);
+
+    /** Only the operator reads dossiers. */
+    TownService(Ledger ledger, PrivateKey key, boolean operator) {
+        this.ledger = ledger;
+        this.key = key;
+        this.office = ledger.account(key);
+        this.books = new Books(ledger, operator ? dossiers::note : event -> {});
+    }
+
+    static void require(boolean holds, String reason) {
+        if (!holds) {
+            throw new Refusal(reason);
+        }
+    }
+
+    /** Typed text without control characters; refused when it is empty or too long. */
+    static String text(String typed, int maxLength) {
+        String text = clean(typed);
+        require(!text.isEmpty() && text.length() <= maxLength, "BadText");
+        return text;
+    }
+
+    static String clean(String typed) {
+        return typed.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
+    }
+
+    <R> R ask(Query<R> query) {
+        return ledger.query(query).join();
+    }
+
+    /** Makes a call, and returns once the indexes show it. */
+    <R> R call(Call<R> call) {
+        R result = office.call(call).join().resultOrThrow();
+        catchUp();
+        return result;
+    }
+
+    /** Makes calls, 100 at a time. A call that reverts with one of the {@code harmless} reasons counts as done. */
+    void callAll(List<? extends Call<?>> calls, Class<?>... harmless) {
+        for (int from = 0; from < calls.size(); from += 100) {
+            List<CompletableFuture<? extends CallResult<?>>> results = new ArrayList<>();
+            calls.subList(from, Math.min(from + 100, calls.size())).forEach(call -> results.add(office.call(call)));
+            for (CompletableFuture<? extends CallResult<?>> result : results) {
+                try {
+                    result.join().resultOrThrow();
+                } catch (RevertedException e) {
+                    if (Stream.of(harmless)
+                            .noneMatch(reason -> reason.getSimpleName().equals(e.code()))) {
+                        throw e;
+                    }
+                }
+            }
+        }
+        catchUp();
+    }
+
+    void catchUp() {
+        books.await(ledger.head().height());
+        dossiers.catchUp();
+    }
+
+    Instant now() {
+        return ledger.now().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    static LocalDate day(Instant time) {
+        return LocalDate.ofInstant(time, ZONE);
+    }
+
+    Offer offer(Scheme scheme) {
+        require(books.offers.containsKey(scheme), "NotFound");
+        return books.offers.get(scheme);
+    }
+
+    Plan plan(Scheme scheme) {
+        return ask(new PlanOf(scheme)).orElseThrow(() -> new Refusal("NotFound"));
+    }
+
+    Right right(Owner owner) {
+        return ask(new RightOf(owner)).orElseThrow(() -> new Refusal("NoRight"));
+    }
+
+    boolean hasEnded(Plan plan) {
+        return plan.state() == State.CLOSED || !now().isBefore(plan.terms().until());
+    }
+
+    Optional<Owner> ownerOf(Member card) {
+        return ask(new CardOf(card)).map(found -> new Owner(card.scheme(), found.person()));
+    }
+
+    List<Owner> rightsOf(List<Child> children) {
+        return children.stream()
+                .flatMap(child -> books.offers.keySet().stream().map(child::in))
+                .filter(books.grants::containsKey)
+                .toList();
+    }
+
+    /** The working cards of a right: its phone, which has no limit, or else its paper. */
+    List<AccountId> cardsOf(Owner owner, boolean phone) {
+        return books.cards.getOrDefault(owner, Map.of()).entrySet().stream()
+                .filter(card ->
+                        !card.getValue().isZero() && phone == card.getValue().equals(AccessContract.ANY_AMOUNT))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The calls that block the phones, or else the paper, of some rights. */
+    List<SetCard> blocking(List<Owner> rights, boolean phone) {
+        return rights.stream()
+                .flatMap(owner -> cardsOf(owner, phone).stream().map(card -> new SetCard(owner, card, Amount.ZERO)))
+                .toList();
+    }
+
+    /** HMAC-SHA256 under the organisation's key. Letters, PINs and co-signing keys follow from it, so none is stored. */
+    Hash secret(String use) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key.seed(SecretAccess.granted()), "HmacSHA256"));
+            return Hash.of(mac.doFinal(Bytes.utf8(use).toArray()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

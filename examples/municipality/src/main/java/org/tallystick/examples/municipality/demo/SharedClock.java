@@ -1,0 +1,35 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/** The system's time plus an offset in a mapped file, so that the clocks of several processes move on at the same instant. */
+final class SharedClock implements InstantSource {
+    private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private final ByteBuffer offset;
+
+    SharedClock(Path directory) throws IOException {
+        try (RandomAccessFile file =
+                new RandomAccessFile(directory.resolve("clock").toFile(), "rw")) {
+            offset = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
+        }
+    }
+
+    void advance(Duration by) {
+        LONGS.getAndAdd(offset, 0, by.toMillis());
+    }
+
+    @Override
+    public Instant instant() {
+        return Instant.ofEpochMilli(System.currentTimeMillis() + (long) LONGS.getVolatile(offset, 0));
+    }
+}
