@@ -7,5 +7,5 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 for name in chromium esbuild curl jq openssl xxd; do tool $name $name; done
 tool node nodejs
 tool promtool prometheus
-exec mvn -B -f "$root/pom.xml" -Pacceptance -pl examples/acceptance -am -Dquick -Dtest=PageIT,ClientsIT,DeployFilesIT \
+exec mvn -B -f "$root/pom.xml" -Pacceptance -pl examples/acceptance -am -Dquick -Dtest=PageIT,TownIT,ClientsIT,DeployFilesIT \
     -Dsurefire.failIfNoSpecifiedTests=false "$@" package

@@ -18,9 +18,16 @@
     <module.name>org.tallystick.acceptance</module.name>
     <lint>-Xlint:all,-processing,-serial,-try,-classfile</lint>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <test.tuning>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-municipality</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-node</artifactId>

@@ -7,17 +7,13 @@ import static org.tallystick.projection.Town.FOUNDATION;
 import static org.tallystick.projection.Town.MUNICIPALITY;
 import static org.tallystick.projection.Town.NASTY;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,9 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,11 +62,8 @@ import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** The page in Chromium. Screenshots go to {@code target/screenshots}. */
-class PageIT {
-    private static Playwright playwright;
-    private static Browser browser;
+class PageIT extends InBrowser {
 
-    private final List<String> errors = new ArrayList<>();
     private final InMemoryAttachments attachments = new InMemoryAttachments();
     private List<String> publicScopes = List.of();
 
@@ -81,22 +72,6 @@ class PageIT {
 
     private HttpGateway gateway;
     private Ledger ledger;
-
-    @BeforeAll
-    static void startBrowser() {
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = playwright
-                .chromium()
-                .launch(new BrowserType.LaunchOptions()
-                        .setExecutablePath(Programs.find("chromium"))
-                        .setArgs(List.of("--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
-    }
-
-    @AfterAll
-    static void stopBrowser() {
-        playwright.close();
-    }
 
     @BeforeEach
     void open() {
@@ -123,18 +98,7 @@ class PageIT {
     }
 
     private Page visitor(String language, int width) {
-        Page page = browser.newContext(
-                        new Browser.NewContextOptions().setLocale(language).setViewportSize(width, 800))
-                .newPage();
-        page.onPageError(errors::add);
-        page.onConsoleMessage(message -> {
-            if (message.type().equals("error") && !message.text().startsWith("Failed to load resource")) {
-                errors.add(message.text());
-            }
-        });
-        page.navigate(gateway.uri().toString());
-        page.waitForSelector("h1");
-        return page;
+        return visitor(language, width, gateway.uri().toString());
     }
 
     private Page signIn(Page page, PrivateKey key) throws IOException {
@@ -152,13 +116,6 @@ class PageIT {
     private static void go(Page page, String path) {
         page.evaluate("path => location.hash = path", "#/" + path);
         page.waitForSelector("main[data-address='#/" + path + "']");
-    }
-
-    private static void see(Page page, String text) {
-        page.getByText(text)
-                .filter(new Locator.FilterOptions().setVisible(true))
-                .first()
-                .waitFor();
     }
 
     private static void press(Page page, String button) {
@@ -387,9 +344,6 @@ class PageIT {
                         .because("The new auditor")));
         Page page = visitor(language, width);
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(colours));
-        try (InputStream axe = getClass().getResourceAsStream("/axe.min.js")) {
-            page.evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
-        }
         String name = language + "-" + width + "-";
         inspect(page, name + "sign-in");
         signIn(page, FOUNDATION);
@@ -421,16 +375,5 @@ class PageIT {
             page.evaluate("document.querySelectorAll('details')[1]?.setAttribute('open', '')");
             inspect(page, name + path.replaceAll("/[0-9a-f]{64}|\\?.*", "").replace('/', '-'));
         }
-    }
-
-    private void inspect(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions()
-                .setFullPage(true)
-                .setPath(Path.of("target", "screenshots", name + ".png")));
-        Object found = page.evaluate("""
-            async () => (await axe.run({resultTypes: ['violations']})).violations.map(one => `${one.id} ${one.nodes[0].html}`)
-              .concat(document.documentElement.scrollWidth > innerWidth ? 'too wide' : [])
-              .concat(document.body.innerText.match(/undefined|\\[object|NaN|\\bnull\\b/) ?? [])""");
-        ((List<?>) found).forEach(violation -> errors.add(name + ": " + violation));
     }
 }

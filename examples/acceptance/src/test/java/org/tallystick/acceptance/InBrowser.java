@@ -1,0 +1,79 @@
+package org.tallystick.acceptance;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** Chromium, with what goes wrong in it collected in {@code errors}. */
+abstract class InBrowser {
+    static Playwright playwright;
+
+    static Browser browser;
+
+    final List<String> errors = new ArrayList<>();
+
+    @BeforeAll
+    static void startBrowser() {
+        playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        browser = playwright
+                .chromium()
+                .launch(new BrowserType.LaunchOptions()
+                        .setExecutablePath(Programs.find("chromium"))
+                        .setArgs(List.of("--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
+    }
+
+    @AfterAll
+    static void stopBrowser() {
+        playwright.close();
+    }
+
+    static void see(Page page, String text) {
+        page.getByText(text)
+                .filter(new Locator.FilterOptions().setVisible(true))
+                .first()
+                .waitFor();
+    }
+
+    Page visitor(String language, int width, String address) {
+        Page page = browser.newContext(
+                        new Browser.NewContextOptions().setLocale(language).setViewportSize(width, 800))
+                .newPage();
+        page.onPageError(errors::add);
+        page.onConsoleMessage(message -> {
+            if (message.type().equals("error") && !message.text().startsWith("Failed to load resource")) {
+                errors.add(message.text());
+            }
+        });
+        page.navigate(address);
+        page.waitForSelector("h1");
+        return page;
+    }
+
+    void inspect(Page page, String name) throws IOException {
+        if (page.evaluate("typeof axe").equals("undefined")) {
+            try (InputStream axe = getClass().getResourceAsStream("/axe.min.js")) {
+                page.evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        page.screenshot(new Page.ScreenshotOptions()
+                .setFullPage(true)
+                .setPath(Path.of("target", "screenshots", name + ".png")));
+        Object found = page.evaluate("""
+            async () => (await axe.run({resultTypes: ['violations']})).violations.map(one => `${one.id} ${one.nodes[0].html}`)
+              .concat(document.documentElement.scrollWidth > innerWidth ? 'too wide' : [])
+              .concat(document.body.innerText.match(/undefined|\\[object|NaN|\\bnull\\b/) ?? [])""");
+        ((List<?>) found).forEach(violation -> errors.add(name + ": " + violation));
+    }
+}
