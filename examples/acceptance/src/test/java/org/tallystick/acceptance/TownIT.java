@@ -205,7 +205,7 @@ class TownIT extends InBrowser {
         press(phone, "Start|Begin");
         look(phone, "€300.00|€ 300,00");
         press(phone, "Pay|Betalen");
-        look(phone, "Noor de Vries");
+        look(phone, "these digits|deze cijfers");
         scan(shop, phone.innerText(".code"));
         charge(shop, "301");
         look(shop, "can pay the rest|de rest zelf bijbetalen");
@@ -376,8 +376,8 @@ class TownIT extends InBrowser {
         look(office, "A mistake of ours|Een fout van ons");
         tick(office, "sure");
         press(office, "Erase for good|Wis voorgoed");
-        read(office, "municipality: erased|municipality: gewist");
-        look(office, "neighbour: erased|neighbour: gewist");
+        read(office, "municipality: erased|gemeente: gewist");
+        look(office, "neighbour: erased|buurgemeente: gewist");
         assertThat(office.waitForDownload(() -> press(office, "Download the receipt|Download het bewijs"))
                         .path())
                 .isNotEmptyFile();

@@ -14,8 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.contract.Attachment;
@@ -122,7 +124,14 @@ final class ListImport {
     private void inSteps(List<? extends Call<?>> calls, int fromPercent, int toPercent) {
         for (int done = 0; done < calls.size(); done += 50) {
             progress = new ImportProgress(true, fromPercent + (toPercent - fromPercent) * done / calls.size(), "");
-            town.callAll(calls.subList(done, Math.min(done + 50, calls.size())), AlreadyIssued.class);
+            List<? extends Call<?>> step = calls.subList(done, Math.min(done + 50, calls.size()));
+            // Deposited first, the dossiers of a step share a block instead of making one each.
+            step.stream()
+                    .flatMap(call -> call instanceof FileDossier filing ? Stream.of(filing.dossier()) : Stream.empty())
+                    .map(dossier -> town.ledger.attachments().deposit(town.office.id(), dossier))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            town.callAll(step, AlreadyIssued.class);
         }
     }
 

@@ -7,6 +7,7 @@ import {
 import { say } from './texts.js';
 
 const CORRECTIONS = { MISTAKE: say('A mistake of ours', 'Een fout van ons'), REVIEW: say('A new decision', 'Een nieuw besluit') };
+const HOLDERS = say({}, { municipality: 'gemeente', neighbour: 'buurgemeente' });
 const of = right => schemeOf(right.owner.scheme);
 const phoneTag = ({ activated }) => activated ? tag('good', say('In use', 'In gebruik')) : tag('warn', say('Not yet', 'Nog niet'));
 const printBar = (...more) => el('div.row.screen', el('button.primary', { onclick: () => print() }, say('Print, or save as PDF', 'Afdrukken of als PDF bewaren')), more);
@@ -98,5 +99,5 @@ export async function family({ id }) {
 }
 
 export const erased = () => live(async () => card(null, lines((await ask('erasures')).map(({ order, words }) => [el('b', `${say('Order', 'Opdracht')} ${order.number}`), el('small', moment(order.at)),
-  row(words.map(({ holder, word }) => tag(word ? 'good' : 'warn', `${holder.organisation}: ${word ? say('erased', 'gewist') : say('not yet', 'nog niet')}`))),
+  row(words.map(({ holder, word }) => tag(word ? 'good' : 'warn', `${HOLDERS[holder.organisation] ?? holder.organisation}: ${word ? say('erased', 'gewist') : say('not yet', 'nog niet')}`))),
   buttons([say('Download the receipt', 'Download het bewijs'), async () => download(`erasure-${order.number}.proof`, fromBase64(await ask('receipt', { order: order.number })))])]))));

@@ -59,6 +59,7 @@ async function pay({ child: index }, signal) {
   const rights = child.rights.filter(one => usable(one) && atTill(of(one)));
   const [number, region, trouble] = [Date.now(), el('section.centre'), output()];
   const limit = right => Math.min(right.left, counted(of(right)) ? 1 : WITHOUT_CONFIRMING);
+  const [firstName] = child.name.split(' '); // the cashier sees this screen
   const inQr = rights.slice(0, 4); // more would not scan; the digits reach all
 
   async function picture(code) {
@@ -68,7 +69,7 @@ async function pay({ child: index }, signal) {
       return [right.owner.scheme.name, limit(right), toBase64(fromHex(signatures[0].split(':').slice(1).join('')))];
     }));
     const limits = joined(inQr.map(right => `${units(of(right), limit(right))} (${of(right).offer.title})`));
-    return [el('h2', child.name), await qr(['TS1', number, validUntil, ...passes].join('|')), el('p', say('Or say these digits:', 'Of noem deze cijfers:')), showCode(code),
+    return [el('h2', firstName), say('Show this at the till.', 'Laat dit zien bij de kassa.'), await qr(['TS1', number, validUntil, ...passes].join('|')), el('p', say('Or say these digits:', 'Of noem deze cijfers:')), showCode(code),
       el('small', say(`This code pays at most ${limits}, each once. For more we ask you first.`, `Met deze code betaalt u hooguit ${limits}. Is het meer? Dan vragen wij het u eerst.`))];
   }
 
@@ -76,7 +77,7 @@ async function pay({ child: index }, signal) {
     const { scheme } = asked.card;
     const answer = async pass => ask('answerTill', { asked, pass: await pass });
     const key = keyOf(rights.find(one => one.owner.scheme.name === scheme.name));
-    return [el('h2', say(`${asked.name} asks for`, `${asked.name} vraagt`)), el('p.figure', units(schemeOf(scheme), asked.amount)), el('p.soft', `${titleOf(scheme)}, ${child.name}`),
+    return [el('h2', say(`${asked.name} asks for`, `${asked.name} vraagt`)), el('p.figure', units(schemeOf(scheme), asked.amount)), el('p.soft', `${titleOf(scheme)}, ${firstName}`),
       form([], [say('Yes, pay', 'Ja, betaal'), async () => answer(signPass(await key, { scheme, submitter: asked.shop, upTo: asked.amount, number }))], [say('No', 'Nee'), () => answer()])];
   }
 
@@ -152,6 +153,6 @@ export const views = {
   shops: { tab: say('Where', 'Waar'), title: say('Where you can pay', 'Hier kunt u betalen'), draw: shops },
   spent: { tab: say('Spent', 'Uitgegeven'), title: say('What you spent', 'Dit hebt u uitgegeven'), draw: spent },
   help: { tab: say('Help', 'Hulp'), title: say('Help', 'Hulp'), draw: help },
-  pay: { title: say('Show this at the till', 'Laat dit zien bij de kassa'), draw: pay },
+  pay: { title: say('Pay', 'Betalen'), draw: pay },
   costs: { title: say('Ask costs back', 'Kosten terugvragen'), draw: costs },
 };

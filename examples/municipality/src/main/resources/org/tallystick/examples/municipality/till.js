@@ -151,7 +151,7 @@ function unsentLine(sale) {
   return [el('p', what), !sale.reason ? tag('warn', say('Waits', 'Wacht')) : [explain(sale), buttons(
     [say('Try again', 'Probeer opnieuw'), async () => await send(sale) === 'paid' ? town.redraw(`${say('Paid', 'Betaald')}: ${what}`) : say('Still not booked.', 'Nog steeds niet geboekt.')],
     [say('Report to the town', 'Meld aan de gemeente'), async () => {
-      await ask('askQuestion', { text: `${say('Sale not booked', 'Verkoop niet geboekt')}: ${what} (${pass.signer}). ${REASONS[sale.reason] ?? sale.reason}` });
+      await ask('askQuestion', { text: `${say('Sale not booked', 'Verkoop niet geboekt')}: ${what} (${pass.signer.slice(0, 12)}). ${REASONS[sale.reason] ?? sale.reason}` });
       forget(sale);
       await town.redraw(say('Reported. The answer will be under Help.', 'Gemeld. Het antwoord komt bij Hulp.'));
     }])]];
@@ -163,6 +163,7 @@ async function scan() {
   const [region, last] = [el('div'), output()];
   const found = async text => {
     fill(last);
+    region.querySelector('[name=code]').select(); // after a refusal the next scan replaces it
     step(region, (await read(text.trim())).map((option, i) => charge(option, i === 0, next)), row(el('button', { onclick: () => next() }, say('Next customer', 'Volgende klant'))));
   };
   function next(message) {
@@ -219,7 +220,7 @@ async function money() {
   const payouts = await ask('myPayouts');
   const states = { ORDERED: ['warn', say('On its way', 'Onderweg')], DEBITED: ['good', say('Paid', 'Betaald')], RETURNED: ['bad', say('Came back: call us', 'Retour: bel ons')] };
   const [today, title] = [new Date(), say('Payouts', 'Uitbetalingen')];
-  const next = day(new Date(today.getFullYear(), today.getMonth() + 1, 5, 12));
+  const next = day(new Date(today.getFullYear(), today.getMonth() + (today.getDate() > 5 ? 1 : 0), 5, 12));
   return [card(say('Still to come', 'Dit krijgt u nog'), lines(shop.schemes.map(one => between(
     [titleOf(one.scheme), ' ', one.admission !== 'ADMITTED' && tag('warn', say('Not admitted', 'Niet toegelaten'))], el('span.figure', euro(one.due))))),
   el('p.soft', say(`The town pays each month, next by ${next}, to ${shop.business.iban}. Refunds are taken off.`, `De gemeente betaalt elke maand, de volgende keer uiterlijk ${next}, op ${shop.business.iban}. Wat u teruggaf gaat eraf.`))),

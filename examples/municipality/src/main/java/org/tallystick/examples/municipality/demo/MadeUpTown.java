@@ -123,7 +123,7 @@ public final class MadeUpTown implements AutoCloseable {
                     new TownNode(
                             name,
                             "Kerfstede",
-                            "14 0000, Marktplein 1",
+                            "tel. 14\u00a00000, Marktplein\u00a01",
                             IBAN,
                             code('T', name),
                             ports.get(at),

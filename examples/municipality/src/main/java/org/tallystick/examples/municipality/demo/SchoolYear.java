@@ -145,7 +145,7 @@ final class SchoolYear {
         for (long tries = 10 * open.get(); tries > 0 && open.get() > 0; tries--) {
             Shopkeeper shop = pick(folk.shops, random);
             Purse purse = pick(pick(own, random).in(folk.schemeOf(shop)), random);
-            long units = folk.schemeOf(shop).equals(folk.stadjerspas) ? 1 : 200 + random.nextInt(3_500);
+            long units = folk.schemeOf(shop).equals(folk.stadjerspas) ? 1 : 200 + random.nextInt(2_700);
             if (units > purse.left) {
                 books.mustFail(
                         purse.left == 0 ? "NothingLeft" : "NotEnoughLeft",

@@ -97,6 +97,7 @@ public final class Townsfolk {
 
     /** Sets up three schemes, admits shops, uploads the list for each scheme, and posts the letters. */
     void settle(int families, int shopCount) {
+        IntStream.range(0, families).forEach(i -> residents.add(new Resident(MadeUpPeople.family(i, town.today()))));
         kindpakket = scheme(
                 "Kindpakket", Form.BUDGET, 30_000, 30_000, Trade.CLOTHES, Trade.TOYS, Trade.BICYCLES, Trade.SCHOOL);
         stadjerspas = scheme("Stadjerspas", Form.USES, 12, 12, Trade.SPORT, Trade.CULTURE);
@@ -106,7 +107,7 @@ public final class Townsfolk {
             officer.call("admit", "scheme", schemeOf(shop), "shop", shop.till().account, "admitted", true);
             shops.add(shop);
         }
-        IntStream.range(0, families).forEach(i -> residents.add(new Resident(MadeUpPeople.family(i, town.today()))));
+
         List.of(kindpakket, stadjerspas, schoolCosts).forEach(this::upload);
         for (int i = 0; i < families; ) {
             JsonNode letters = officer.call(
@@ -154,7 +155,7 @@ public final class Townsfolk {
                         "last",
                         first.plusYears(1).minusDays(1),
                         "budget",
-                        600_000_000,
+                        3 * residents.size() * older * (form == Form.USES ? PRICE_OF_A_VISIT : 1),
                         "price",
                         PRICE_OF_A_VISIT,
                         "admitKnown",
