@@ -3,6 +3,8 @@ package org.tallystick.benchmarks.soak;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,8 @@ final class AttachmentSpeed implements Callable<Integer> {
     private static void measure(SealedFiles files, int size, int count) throws IOException {
         byte[] bytes = new byte[size];
         List<Hash> all = new ArrayList<>();
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long cpuBefore = threads.getCurrentThreadCpuTime();
         long began = System.nanoTime();
         for (int i = 0; i < count; i++) {
             all.add(files.put(
@@ -54,6 +58,7 @@ final class AttachmentSpeed implements Callable<Integer> {
                     .commitment());
         }
         long stored = System.nanoTime();
+        double busy = 100.0 * (threads.getCurrentThreadCpuTime() - cpuBefore) / (stored - began);
         for (Hash one : all) {
             ChunkSource source = files.source(one);
             AttachmentContent.open(source, one)
@@ -66,8 +71,8 @@ final class AttachmentSpeed implements Callable<Integer> {
         double writes = count * 1e9 / (stored - began);
         double reads = count * 1e9 / (System.nanoTime() - stored);
         Child.say(
-                "%,10d bytes: %,.0f stored a second (%.0f MB/s), %,.0f read (%.0f MB/s)",
-                size, writes, writes * size / 1e6, reads, reads * size / 1e6);
+                "%,10d bytes: %,.0f stored a second (%.0f MB/s, %.0f %% of a core), %,.0f read (%.0f MB/s)",
+                size, writes, writes * size / 1e6, busy, reads, reads * size / 1e6);
         files.erase(all);
     }
 }
