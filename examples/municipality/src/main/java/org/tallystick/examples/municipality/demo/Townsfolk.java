@@ -155,7 +155,7 @@ public final class Townsfolk {
                         "last",
                         first.plusYears(1).minusDays(1),
                         "budget",
-                        3 * residents.size() * older * (form == Form.USES ? PRICE_OF_A_VISIT : 1),
+                        3L * residents.size() * older * (form == Form.USES ? PRICE_OF_A_VISIT : 1),
                         "price",
                         PRICE_OF_A_VISIT,
                         "admitKnown",
