@@ -212,6 +212,11 @@ class TownIT extends InBrowser {
         charge(shop, "199");
         press(phone, "No|Nee");
         read(shop, "did not agree|niet bevestigd");
+        charge(shop, "198");
+        read(phone, "€198.00|€ 198,00");
+        press(shop, "Next customer|Volgende klant");
+        read(phone, "these digits|deze cijfers"); // the question has left the phone
+        scan(shop, phone.innerText(".code"));
         shop.route(
                 "**/v1/transactions",
                 route -> {
@@ -369,9 +374,10 @@ class TownIT extends InBrowser {
     private void officerErases() throws IOException {
         press(office, "Families|Gezinnen", "S. Boateng", "Winterjas.*");
         type(office, "granted", "0");
-        tick(office, "blocked");
         press(office, "Correct|Corrigeer");
         read(office, "Saved|Opgeslagen");
+        press(office, "Erase this family|Dit gezin wissen", "Block all credit|Blokkeer al het tegoed");
+        read(office, "All credit is blocked|Al het tegoed is geblokkeerd");
         press(office, "Erase this family|Dit gezin wissen", "Winterjas.*");
         look(office, "A mistake of ours|Een fout van ons");
         tick(office, "sure");
@@ -396,7 +402,7 @@ class TownIT extends InBrowser {
         }
         press(audit, "€.?963.10");
         look(audit, "Payee|Ontvanger");
-        press(audit, "€.?963.10", "Check all lines|Controleer alle regels", "Check|Controleer");
+        press(audit, "€.?963.10", "Check all lines|Controleer alle regels", "Show the proof|Toon het bewijs");
         read(audit, "All lines are proven|Alle regels zijn bewezen");
         look(audit, "key signed for|houder tekende");
         audit.route(

@@ -160,7 +160,9 @@ final class FamilyList {
             known.children().add(child);
             families.put(family.number(), first);
         } catch (Refusal e) {
-            remarks.add(new Remark(line.getRecordNumber(), e.getMessage(), cell(line, Heading.PARENT)));
+            String child = cell(line, Heading.CHILD);
+            remarks.add(new Remark(
+                    line.getRecordNumber(), e.getMessage(), child.isEmpty() ? cell(line, Heading.PARENT) : child));
         }
     }
 

@@ -190,7 +190,8 @@ final class ListImport {
                 } else {
                     children.put(child.bsn(), child);
                     if (!grant(child, listed.income())) {
-                        remark.accept("NotEligible", one.name());
+                        boolean ofAge = unitsFor(town.offer(scheme), LocalDate.parse(child.born()), 0, firstDay()) > 0;
+                        remark.accept(ofAge ? "OutsideIncome" : "OutsideAge", one.name());
                     }
                 }
             }
@@ -230,17 +231,22 @@ final class ListImport {
                 alreadyIssued++;
                 return true;
             }
-            LocalDate day = TownService.day(
-                    Collections.max(List.of(town.now(), plan.terms().from())));
-            long units = unitsFor(town.offer(scheme), LocalDate.parse(child.born()), income, day);
+
+            long units = unitsFor(town.offer(scheme), LocalDate.parse(child.born()), income, firstDay());
             return units > 0 && issues.add(new Issue(owner, new AccountId(owner.person()), Amount.of(units)));
+        }
+
+        private LocalDate firstDay() {
+            return TownService.day(
+                    Collections.max(List.of(town.now(), plan.terms().from())));
         }
 
         Forecast forecast() {
             long units =
                     issues.stream().mapToLong(issue -> issue.amount().units()).sum();
-            Comparator<Remark> order = Comparator.comparing((Remark one) ->
-                    List.of("NotEligible", "Updated", "DoubleLine").contains(one.kind()));
+            Comparator<Remark> order =
+                    Comparator.comparing((Remark one) -> List.of("OutsideIncome", "OutsideAge", "Updated", "DoubleLine")
+                            .contains(one.kind()));
             return new Forecast(
                     list.families.size(),
                     newFamilies,
@@ -253,6 +259,7 @@ final class ListImport {
                     list.remarks.stream()
                             .sorted(order.thenComparing(Remark::line))
                             .limit(500)
+                            .sorted(Comparator.comparing(Remark::line))
                             .toList());
         }
     }

@@ -40,6 +40,7 @@ import org.tallystick.model.PublicKey;
 /** Tells a till what is possible, and carries its question to a phone. The payment itself is the shop's own transaction. */
 final class TillEndpoints {
     private static final Duration OPEN_FOR = Duration.ofMinutes(2);
+    private static final Duration ASKED_FOR = Duration.ofSeconds(4);
 
     record Presented(Scheme scheme, PublicKey key) {}
 
@@ -58,6 +59,7 @@ final class TillEndpoints {
         List<Member> cards = List.of();
         long number;
         Instant until = Instant.MAX;
+        Instant askedUntil = Instant.MIN;
         Optional<Asked> asked = Optional.empty();
         Optional<Signed<Pass>> consent = Optional.empty();
         boolean declined;
@@ -150,6 +152,9 @@ final class TillEndpoints {
             own.cards = cards;
             own.number = number;
             own.until = town.now().plus(OPEN_FOR);
+            own.asked = own.asked.filter(
+                    any -> town.now().isBefore(own.askedUntil)); // a till that stops asking has given up
+
             return new PhoneScreen(own.code, own.asked.filter(any -> own.consent.isEmpty() && !own.declined), paid);
         }
     }
@@ -168,6 +173,7 @@ final class TillEndpoints {
                 caller,
                 town.dossiers.get(caller.hash(), Business.class).matter().name(),
                 amount));
+        phone.askedUntil = town.now().plus(ASKED_FOR);
         if (!phone.asked.equals(asked)) {
             phone.asked = asked;
             phone.consent = Optional.empty();

@@ -91,7 +91,7 @@ async function details(parameters, signal) {
   };
   return card(title, row(button(say('Check all lines', 'Controleer alle regels'), verdict, checkAll, true)), bar, verdict,
     table(title, [say('When', 'Wanneer'), say('Pseudonym', 'Pseudoniem'), say('Amount', 'Bedrag'), say('Proof', 'Bewijs')], lines.slice(from, from + PAGE).map(line =>
-      [moment(line.at), short(line.person), euro(line.units * book.cents), buttons([say('Check', 'Controleer'), async () => note('good', await check(book, line))])])),
+      [moment(line.at), short(line.person), euro(line.units * book.cents), buttons([say('Show the proof', 'Toon het bewijs'), async () => note('good', await check(book, line))])])),
     lines.length > from + PAGE && row(go(to('lines', { ...parameters, from: from + PAGE }), say('Next lines', 'Volgende regels'))));
 }
 

@@ -4,7 +4,7 @@ import {
   amountInput, ask, atTill, between, buttons, change, choice, claimLine, codeKey, counted, day, fold, form, fromBase64, go, input, joined, lastDay, moment, need, newCode, qr, row,
   schemeOf, showCode, step, tag, tick, toUnits, town, units,
 } from './kit.js';
-import { say } from './texts.js';
+import { REASONS, say } from './texts.js';
 
 const CORRECTIONS = { MISTAKE: say('A mistake of ours', 'Een fout van ons'), REVIEW: say('A new decision', 'Een nieuw besluit') };
 const HOLDERS = say({}, { municipality: 'gemeente', neighbour: 'buurgemeente' });
@@ -86,6 +86,16 @@ function childCard(child) {
     printable.some(one => one.papers) && buttons([say('Block card and coupons', 'Blokkeer pas en bonnen'), () => change('blockPaper', { owner: printable[0].owner })])]);
 }
 
+const isRunning = right => right.active && !of(right).ended;
+const eraseForm = (id, running) => el('div.danger', running
+  ? form(el('p', REASONS.StillRunning), [say('Block all credit', 'Blokkeer al het tegoed'), async () => {
+    const { children } = await ask('family', { id }); // a colleague may have corrected an amount since
+    for (const { owner, grants } of children.flatMap(one => one.rights).filter(isRunning)) await ask('correct', { owner, granted: grants[0].granted, active: false, reason: 'REVIEW' });
+    await town.redraw(say('All credit is blocked. You can now erase this family.', 'Al het tegoed is geblokkeerd. U kunt dit gezin nu wissen.'));
+  }])
+  : form(tick(say('We no longer have to keep these data. This cannot be undone.', 'Wij hoeven deze gegevens niet meer te bewaren. Dit kan niet terug.'), 'sure', { required: true }),
+    [say('Erase for good', 'Wis voorgoed'), () => ask('eraseFamily', { id }).then(() => town.redraw(say('The order to erase is given.', 'De opdracht om te wissen is gegeven.'), 'office/erased'))]));
+
 export async function family({ id }) {
   const [{ household, iban, children }, { claims }] = await Promise.all([ask('family', { id }), ask('requestsOf', { id })]);
   return el('div.halves', el('div', card(household.name,
@@ -93,11 +103,11 @@ export async function family({ id }) {
     fold(say('Phone or letter lost', 'Telefoon of brief kwijt'), form(tick(say('I have checked who asks for this', 'Ik heb gecontroleerd wie dit vraagt'), 'sure', { required: true }),
       [say('Block and make a new letter', 'Blokkeer en maak een nieuwe brief'), async () => toPrint(letter(await ask('newLetter', { id })))])),
     fold(say('Change the bank account', 'Rekeningnummer wijzigen'), accountForm(id, iban)),
-    fold(say('Erase this family', 'Dit gezin wissen'), form(tick(say('We no longer have to keep these data. This cannot be undone.', 'Wij hoeven deze gegevens niet meer te bewaren. Dit kan niet terug.'), 'sure', { required: true }),
-      [say('Erase for good', 'Wis voorgoed'), () => ask('eraseFamily', { id }).then(() => town.redraw(say('The order to erase is given.', 'De opdracht om te wissen is gegeven.'), 'office/erased'))]))),
+    fold(say('Erase this family', 'Dit gezin wissen'), eraseForm(id, children.some(one => one.rights.some(isRunning))))),
   claims.length > 0 && card(say('Requests', 'Aanvragen'), lines(claims.map(claimLine)))), el('div', children.map(childCard)));
 }
 
 export const erased = () => live(async () => card(null, lines((await ask('erasures')).map(({ order, words }) => [el('b', `${say('Order', 'Opdracht')} ${order.number}`), el('small', moment(order.at)),
   row(words.map(({ holder, word }) => tag(word ? 'good' : 'warn', `${HOLDERS[holder.organisation] ?? holder.organisation}: ${word ? say('erased', 'gewist') : say('not yet', 'nog niet')}`))),
-  buttons([say('Download the receipt', 'Download het bewijs'), async () => download(`erasure-${order.number}.proof`, fromBase64(await ask('receipt', { order: order.number })))])]))));
+  buttons([say('Download the receipt', 'Download het bewijs'), async () => download(`erasure-${order.number}.proof`, fromBase64(await ask('receipt', { order: order.number })))])])),
+el('small', say('Anyone can check a receipt, without us: ', 'Iedereen kan een bewijs controleren, zonder ons: '), el('code', 'sh examples/verify.sh erasure-1.proof --genesis genesis.json'))));

@@ -57,7 +57,7 @@ const credit = () => live(async () => (await ask('myFamily')).children.map(({ na
 async function pay({ child: index }, signal) {
   const child = need(family.children[index], 'NotFound');
   const rights = child.rights.filter(one => usable(one) && atTill(of(one)));
-  const [number, region, trouble] = [Date.now(), el('section.centre'), output()];
+  const [number, region, waiting, trouble] = [Date.now(), el('section.centre'), output(), output()];
   const limit = right => Math.min(right.left, counted(of(right)) ? 1 : WITHOUT_CONFIRMING);
   const [firstName] = child.name.split(' '); // the cashier sees this screen
   const inQr = rights.slice(0, 4); // more would not scan; the digits reach all
@@ -69,13 +69,17 @@ async function pay({ child: index }, signal) {
       return [right.owner.scheme.name, limit(right), toBase64(fromHex(signatures[0].split(':').slice(1).join('')))];
     }));
     const limits = joined(inQr.map(right => `${units(of(right), limit(right))} (${of(right).offer.title})`));
-    return [el('h2', firstName), say('Show this at the till.', 'Laat dit zien bij de kassa.'), await qr(['TS1', number, validUntil, ...passes].join('|')), el('p', say('Or say these digits:', 'Of noem deze cijfers:')), showCode(code),
-      el('small', say(`This code pays at most ${limits}, each once. For more we ask you first.`, `Met deze code betaalt u hooguit ${limits}. Is het meer? Dan vragen wij het u eerst.`))];
+    return [el('h2', firstName), say('Show this at the till.', 'Laat dit zien bij de kassa.'), await qr(['TS1', number, validUntil, ...passes].join('|')), el('p', say('Or say these digits, and confirm here:', 'Of noem deze cijfers en bevestig hier:')), showCode(code),
+      el('small', say(`The QR code pays at most ${limits}, each once. For more we ask you first.`, `Met de QR-code betaalt u hooguit ${limits}. Is het meer? Dan vragen wij het u eerst.`))];
   }
 
   function question(asked) {
     const { scheme } = asked.card;
-    const answer = async pass => ask('answerTill', { asked, pass: await pass });
+    const answer = async pass => {
+      await ask('answerTill', { asked, pass: await pass });
+      fill(waiting, pass && note('warn', say('You said yes. Wait until it says here that you have paid.', 'U hebt ja gezegd. Wacht tot hier staat dat u hebt betaald.')));
+    };
+    fill(waiting);
     const key = keyOf(rights.find(one => one.owner.scheme.name === scheme.name));
     return [el('h2', say(`${asked.name} asks for`, `${asked.name} vraagt`)), el('p.figure', units(schemeOf(scheme), asked.amount)), el('p.soft', `${titleOf(scheme)}, ${firstName}`),
       form([], [say('Yes, pay', 'Ja, betaal'), async () => answer(signPass(await key, { scheme, submitter: asked.shop, upTo: asked.amount, number }))], [say('No', 'Nee'), () => answer()])];
@@ -100,7 +104,7 @@ async function pay({ child: index }, signal) {
   (async () => {
     while (await pause(1_000), !signal.aborted) await look().catch(error => trouble.firstChild ?? fill(trouble, explain(error)));
   })();
-  return [region, trouble, home()];
+  return [waiting, region, trouble, home()];
 }
 
 /** A JPEG of at most 1,600 pixels, without the place where it was taken. */

@@ -101,7 +101,7 @@ function list(parameters) {
   const [{ scheme, offer }, result] = [need(schemeOf({ name: parameters.scheme }), 'NotFound'), output()];
   const preview = async file => { fill(fill(result), await forecast({ scheme, file: await contentOf(file) })); };
   return card(offer.title, el('p', say('A CSV file with one line for each child, like ', 'Een CSV-bestand met één regel per kind, zoals '),
-    el('a', { href: 'example.csv', download: '' }, say('this example', 'dit voorbeeld')), say('. The same list twice does no harm.', '. Twee keer dezelfde lijst kan geen kwaad.')),
+    el('a', { href: 'example.csv', download: '' }, say('this example', 'dit voorbeeld')), say(', which has mistakes on purpose. The same list twice does no harm.', ', waar expres fouten in staan. Twee keer dezelfde lijst kan geen kwaad.')),
   form(input(say('List', 'Lijst'), 'file', { type: 'file', accept: '.csv,.txt', required: false, onchange: () => fill(result) }),
     [say('Check the list', 'Controleer de lijst'), ({ file }) => preview(file)], [say('Try the example', 'Probeer het voorbeeld'), async () => preview(await (await fetch('example.csv')).blob())]), result);
 }

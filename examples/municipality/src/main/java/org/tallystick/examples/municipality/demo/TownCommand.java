@@ -63,7 +63,12 @@ public final class TownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (paymentFile != null) {
-            System.out.writeBytes(new MadeUpBank().execute(Files.readString(paymentFile)));
+            String file =
+                    Files.isRegularFile(paymentFile) ? Files.readString(paymentFile, StandardCharsets.ISO_8859_1) : "";
+            if (!file.contains("</CstmrCdtTrfInitn>")) {
+                throw new IOException(paymentFile + " is no payment file; the officer downloads one under Payouts.");
+            }
+            System.out.writeBytes(new MadeUpBank().execute(file));
             return 0;
         }
         Path home = directory == null ? Files.createTempDirectory("kerfstede") : Files.createDirectories(directory);
@@ -96,6 +101,7 @@ public final class TownCommand implements Callable<Integer> {
         System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
         addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
         System.out.println("\nTry this: press Pay as the parent, and type the eight digits at the shop.");
+        System.out.println("The parent's address is the next unused letter: it works in one browser.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         if (typed.lines().anyMatch(line -> line.strip().equals("takeover"))) {
