@@ -17,7 +17,7 @@ if [ ! -f "$jar" ] || [ -n "$(find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/s
     needs mvn
     echo "Building the project; the first time this takes a few minutes." >&2
     # The tests have their own command (see README.md); here only the programs are wanted.
-    mvn -q -B -Dstyle.color=never -f "$root/pom.xml" -pl "$module" -am -Dquick -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false package >&2
+    MAVEN_OPTS="-Djansi.noreset=true ${MAVEN_OPTS:-}" mvn -q -B -Dstyle.color=never -f "$root/pom.xml" -pl "$module" -am -Dquick -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false package >&2
     touch "$jar"
 fi
 # shellcheck disable=SC2034 # the scripts use it

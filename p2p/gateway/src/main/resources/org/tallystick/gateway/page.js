@@ -64,6 +64,7 @@ async function readStatus(client) {
   session.status = await client.get('/v1/status');
   session.versions = await versions;
   session.together ??= await contractAccount('governance');
+  session.status.governors.sort((a, b) => a.name.localeCompare(b.name));
   session.names = new Map([[session.together, t('together')], ...session.status.governors.map(one => [one.account, one.name])]);
   if (before && before !== JSON.stringify(session.versions)) await client.refresh();
 }

@@ -87,7 +87,7 @@ export async function withAssets(json) {
   const ids = new Set(Array.from(JSON.stringify(json).matchAll(/"asset":"([0-9a-f]{64})"/g), found => found[1]));
   await Promise.all([...ids].filter(id => !session.assets.has(id) && session.client.contracts.has('token')).map(async asset => {
     const known = await session.client.query('token', 'AssetOf', { asset });
-    if (known) session.assets.set(asset, `${known.symbol} (${session.names.get(known.issuer) ?? `${known.issuer.slice(0, 12)}…`})`);
+    if (known) session.assets.set(asset, `${known.symbol} (${t('issuedBy')} ${session.names.get(known.issuer) ?? `${known.issuer.slice(0, 12)}…`})`);
   }));
   return json;
 }

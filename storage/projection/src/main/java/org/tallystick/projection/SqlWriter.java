@@ -181,7 +181,7 @@ final class SqlWriter {
         }
         try (LedgerState.StateScan scan = ledger.state().scan()) {
             long height = scan.at().height();
-            LOG.info("the database is at block {}; reading the whole state of block {}", from.height(), height);
+            LOG.info("filling the database with the whole state of block {}", height);
             scan.forEach(entry -> write(entry, height));
             flush();
             for (SqlTable table : tables.values()) {

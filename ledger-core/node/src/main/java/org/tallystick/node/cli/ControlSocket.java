@@ -104,7 +104,7 @@ final class ControlSocket {
             } catch (IOException e) {
                 if (!patient || attempt == 300) {
                     throw Exit.NOT_READY.because("no node of this user runs in " + settings.path(Setting.DIRECTORY)
-                            + "; start it with tallystick run");
+                            + "; start it with tallystick run, or name its directory with -d");
                 }
                 TimeUnit.MILLISECONDS.sleep(100);
             }

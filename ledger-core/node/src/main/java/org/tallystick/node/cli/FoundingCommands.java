@@ -158,7 +158,7 @@ final class FoundingCommands {
                                         .map(Governor::name)
                                         .sorted()
                                         .collect(Collectors.joining(", "))
-                                + "; " + all.threshold() + " decide\n")
+                                + "; a decision needs " + all.threshold() + "\n")
                         .orElse("")
                 + "Contracts:  "
                 + genesis.contracts().stream().map(one -> one.id().name()).collect(Collectors.joining(", ")) + "\n";
