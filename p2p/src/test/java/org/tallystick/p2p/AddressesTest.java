@@ -144,10 +144,10 @@ class AddressesTest extends TransportTestBase {
 
     @Test
     void eachConfiguredAddressSaysWhatHappenedLast() throws Exception {
-        InetSocketAddress nobody = free(1);
+        InetSocketAddress nobody = free(21); // on 127.0.0.1 the next node to start could get this port
         TestNode otherChain = start(2, Hash.fromHex("11".repeat(32)), 1, id -> true, transport());
         TestNode node = start(1, transport().bootstrap(List.of(nobody, addressOf(otherChain))));
-        awaitAttempt(node, "127.0.0.1:" + nobody.getPort() + ": Connection refused");
+        awaitAttempt(node, "127.0.0.21:" + nobody.getPort() + ": Connection refused");
         awaitAttempt(node, "here is chain");
         assertThat(node.network().attempts()).hasSize(2);
     }
