@@ -111,9 +111,9 @@ class AddressesTest extends TransportTestBase {
     /** A peer that says that it listens there is connected all the while. */
     @Test
     void anAddressIsTriedAgainThoughItsNodeSeemsToBeConnected() throws Exception {
-        InetSocketAddress address = free(1);
         Duration minute = Duration.ofMinutes(1);
         TestNode node = start(1, timed(t -> t.withKeepAlive(minute, minute.multipliedBy(2))));
+        InetSocketAddress address = free(1);
         peerOf(
                 node,
                 2,
