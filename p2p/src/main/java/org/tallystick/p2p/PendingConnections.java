@@ -16,13 +16,25 @@ import java.util.Set;
  * IPv6 address). The load of a network is its connections here and its TLS handshakes that began lately. I/O thread only.
  */
 final class PendingConnections {
+    private static final long MAX_REST_NANOS = 100_000_000;
+
     private final IoThread io;
     private final int places;
     private final Duration memory;
-    private final Map<Connection, ByteBuffer> networks = new LinkedHashMap<>(); // the oldest connection first
+    private final Map<Connection, Origin> networks = new LinkedHashMap<>(); // the oldest connection first
     private final Set<Connection> waiting = new LinkedHashSet<>(); // for TLS
-    private final Map<ByteBuffer, Integer> loads = new HashMap<>();
+    private final Map<ByteBuffer, Origin> origins = new HashMap<>();
     private boolean busy;
+
+    /** A network and its load. */
+    private static final class Origin {
+        final ByteBuffer prefix;
+        int load;
+
+        Origin(ByteBuffer prefix) {
+            this.prefix = prefix;
+        }
+    }
 
     PendingConnections(IoThread io, int places, Duration memory) {
         this.io = io;
@@ -33,15 +45,14 @@ final class PendingConnections {
     /** Always has a place; if need be that of the network with the highest load: a silent connection, or the oldest. */
     void add(Connection connection) {
         if (networks.size() >= places) {
-            Comparator<Connection> order = Comparator.comparingInt(one -> -load(one));
-            order = order.thenComparing(Connection::stage).thenComparing(one -> one.bytesReceived() > 0);
+
             // Which removes it. There is no code, as a flood would fill the list of rejections.
-            Collections.min(networks.keySet(), order).cut(null, "closed in favour of another connection");
+            leastDeserving().cut(null, "closed in favour of another connection");
         }
         byte[] address = connection.remote().getAddress().getAddress();
-        ByteBuffer network = ByteBuffer.wrap(address, 0, Math.min(8, address.length));
+        Origin network = origins.computeIfAbsent(ByteBuffer.wrap(address, 0, Math.min(8, address.length)), Origin::new);
         networks.put(connection, network);
-        loads.merge(network, 1, Integer::sum);
+        network.load++;
         connection.awaitTurn(one -> {
             if (networks.containsKey(one) && waiting.add(one)) {
                 secureNext();
@@ -63,24 +74,49 @@ final class PendingConnections {
         busy = true;
         Connection next = Collections.min(waiting, Comparator.comparingInt(this::load));
         waiting.remove(next);
-        ByteBuffer network = networks.get(next);
-        loads.merge(network, 1, Integer::sum);
+        Origin network = networks.get(next);
+        network.load++;
         io.schedule(memory, () -> lighten(network));
         // A slow machine gets more time, as a validator would wait behind all handshakes that it has not come to.
-        io.schedule(
-                Duration.ofSeconds(1).dividedBy(places),
-                () -> io.afterParallel(() -> {
-                    busy = false;
-                    secureNext();
-                }));
+        Duration turn = Duration.ofSeconds(1).dividedBy(places);
+        long due = io.now() + turn.toNanos();
+        io.schedule(turn, () -> io.afterParallel(() -> endTurn(io.now() - due)));
         next.secure();
     }
 
-    private int load(Connection connection) {
-        return loads.get(networks.get(connection));
+    /** In a flood, a machine that is late rests from TLS, or it could not accept as fast as connections come. */
+    private void endTurn(long lateNanos) {
+        long rest = networks.size() < places ? 0 : Math.min(8 * lateNanos, MAX_REST_NANOS);
+        io.schedule(Duration.ofNanos(rest), () -> {
+            busy = false;
+            secureNext();
+        });
     }
 
-    private void lighten(ByteBuffer network) {
-        loads.computeIfPresent(network, (same, load) -> load > 1 ? load - 1 : null);
+    private int load(Connection connection) {
+        return networks.get(connection).load;
+    }
+
+    /** Runs for each connection of a flood, while a validator waits behind them to be accepted; so it looks nothing up. */
+    private Connection leastDeserving() {
+        Connection found = null;
+        long lowest = Long.MAX_VALUE;
+        for (Map.Entry<Connection, Origin> entry : networks.entrySet()) {
+            Connection one = entry.getKey();
+            @SuppressWarnings("EnumOrdinal") // stages are in their order
+            int progress = 2 * one.stage().ordinal() + Long.signum(one.bytesReceived());
+            long merit = progress - ((long) entry.getValue().load << Integer.SIZE);
+            if (merit < lowest) {
+                lowest = merit;
+                found = one;
+            }
+        }
+        return found;
+    }
+
+    private void lighten(Origin network) {
+        if (network != null && --network.load == 0) {
+            origins.remove(network.prefix);
+        }
     }
 }
