@@ -110,8 +110,9 @@ class GatewayAccessTest extends GatewayFixture {
         Stream<String> events = lines(request("/v1/streams/events?contract=grants"));
         Town.decide(ledger, new AccessContract.Revoke(holder));
         await().until(() -> outcome(post(WHO, "{}")).equals("403 MissingRole"));
-// Each scope's decision has its own second; this request has the scope of the stream.
-await().until(() -> outcome(get("/v1/streams/events?contract=grants&from=x")).equals("403 MissingRole"));
+        // Each scope's decision has its own second; this request has the scope of the stream.
+        await().until(() ->
+                outcome(get("/v1/streams/events?contract=grants&from=x")).equals("403 MissingRole"));
         Town.call(ledger, Town.grant(1, 1, "secret"));
         assertThat(events.collect(Collectors.joining()))
                 .contains("event: problem", "MissingRole")
