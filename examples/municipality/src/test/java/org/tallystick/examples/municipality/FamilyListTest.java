@@ -60,7 +60,8 @@ class FamilyListTest {
     })
     void aWrongLineIsNamedAndLeftOut(String right, String wrong, String kind, int children) {
         FamilyList list = read(HEAD + LINE + LINE.replace(right, wrong), "UTF-8");
-        assertThat(list.remarks).containsExactly(new FamilyList.Remark(3, kind, "Ö. Bakker"));
+        String named = kind.equals("NoChild") ? "Ö. Bakker" : "Zoë".replace(right, wrong);
+        assertThat(list.remarks).containsExactly(new FamilyList.Remark(3, kind, named));
         assertThat(list.families.values().stream().flatMap(one -> one.family().children().stream()))
                 .hasSize(children);
     }
