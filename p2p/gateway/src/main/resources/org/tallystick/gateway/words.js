@@ -24,7 +24,7 @@ export const WORDS = {
   quorum: ['Validators online: {0} of {1}. Needed: {2}.', 'Validators online: {0} van {1}. Nodig: {2}.'],
   online: ['online', 'online'], away: ['offline', 'offline'], nothingYet: ['Nothing yet.', 'Nog niets.'], none: ['None', 'Geen'],
   yes: ['yes', 'ja'], no: ['no', 'nee'], unlimited: ['unlimited', 'onbeperkt'], you: ['{0} (you)', '{0} (u)'],
-  issuedBy: ['by', 'van'], together: ['The governors', 'Het bestuur'], details: ['Details', 'Details'], technical: ['For the operator', 'Voor de beheerder'],
+  issuedBy: ['issuer:', 'uitgever:'], together: ['The governors', 'Het bestuur'], details: ['Details', 'Details'], technical: ['For the operator', 'Voor de beheerder'],
 
   Starting: ['The node starts. Wait a moment.', 'De node start. Wacht even.'],
   CatchingUp: ['The node fetches blocks that it missed. Wait a moment.', 'De node haalt gemiste blokken op. Wacht even.'],
