@@ -35,6 +35,7 @@ import org.tallystick.examples.municipality.Casework.Expense;
 import org.tallystick.examples.municipality.Casework.Form;
 import org.tallystick.examples.municipality.Casework.Trade;
 import org.tallystick.examples.municipality.TownJson;
+import org.tallystick.examples.municipality.demo.MadeUpPeople.Home;
 import org.tallystick.examples.municipality.demo.Townsfolk.Purse;
 import org.tallystick.examples.municipality.demo.Townsfolk.Resident;
 import org.tallystick.examples.municipality.demo.Townsfolk.Shopkeeper;
@@ -229,6 +230,37 @@ class TownTest {
         assertThat(officer.call("totals")).isEqualTo(before);
         assertThat(family.phone.call("myFamily").get("iban").asString()).isEqualTo(MadeUpPeople.iban(9));
         assertThat(officer.call("families", "search", "other spél")).hasSize(1);
+    }
+
+    @Test
+    void aPreviewNamesWhatDiffersFromTheDossierAndChangesNothing() {
+        Home home = family.home;
+        String lines = String.join("", home.lines().toList());
+        JsonNode before = officer.call("family", "id", family.id);
+        assertThat(remarksOn(lines)).isEmpty();
+        assertThat(remarksOn(lines.replace(home.address(), "Dijk 2"))).containsOnly("Updated");
+        assertThat(remarksOn(lines.replace(home.iban(), MadeUpPeople.iban(8)))).containsOnly("NewIban");
+        assertThat(remarksOn(lines.replace(home.number(), "K777"))).containsOnly("OtherFamily");
+        assertThat(remarksOn(lines.replace(home.kids().get(0).bsn(), "999990019")))
+                .containsOnly("MissingChild", "OtherBsn");
+        assertThat(officer.call("family", "id", family.id)).isEqualTo(before);
+
+        officer.call("setAccount", "id", family.id, "iban", MadeUpPeople.iban(8));
+        assertThat(remarksOn(lines)).containsOnly("OldIban");
+    }
+
+    @Test
+    void aPreviewSaysWhyAChildGetsNothing() {
+        String line = "K888;N. Nieuw;Dijk 3;;%d;Kim Nieuw;999990019;%s\r\n";
+        assertThat(remarksOn(line.formatted(120, town.today().minusYears(9)))).isEmpty();
+        assertThat(remarksOn(line.formatted(121, town.today().minusYears(9)))).containsOnly("OutsideIncome");
+        assertThat(remarksOn(line.formatted(100, town.today().minusYears(19)))).containsOnly("OutsideAge");
+    }
+
+    private List<String> remarksOn(String lines) {
+        byte[] file = (MadeUpPeople.HEADINGS + lines).getBytes(StandardCharsets.UTF_8);
+        return officer.call("previewList", "scheme", folk.kindpakket, "file", file)
+                .findValuesAsString("kind");
     }
 
     @Test
