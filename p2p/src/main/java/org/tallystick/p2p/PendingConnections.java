@@ -45,7 +45,6 @@ final class PendingConnections {
     /** Always has a place; if need be that of the network with the highest load: a silent connection, or the oldest. */
     void add(Connection connection) {
         if (networks.size() >= places) {
-
             // Which removes it. There is no code, as a flood would fill the list of rejections.
             leastDeserving().cut(null, "closed in favour of another connection");
         }

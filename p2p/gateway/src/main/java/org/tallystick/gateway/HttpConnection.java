@@ -233,7 +233,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (answer instanceof EventFeed.Wanted wanted) {
             stream(wanted);
         } else if (fault == null) {
-
             send((HttpAnswer) answer);
         } else {
             HttpProblem problem = HttpProblem.of(fault);
@@ -285,7 +284,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void reject(HttpProblem problem) {
         channel.config().setAutoRead(false);
         if (stage == Stage.READING) {
-
             enter(Stage.REJECTED);
             write(problem.answer(), false);
             channel.eventLoop().schedule(this::close, 1, TimeUnit.SECONDS);
