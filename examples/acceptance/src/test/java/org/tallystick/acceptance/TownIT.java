@@ -376,7 +376,10 @@ class TownIT extends InBrowser {
         type(office, "granted", "0");
         press(office, "Correct|Corrigeer");
         read(office, "Saved|Opgeslagen");
-        press(office, "Erase this family|Dit gezin wissen", "Block all credit|Blokkeer al het tegoed");
+        press(office, "Erase this family|Dit gezin wissen");
+        look(office, "may no longer pay|mag niet meer met het tegoed");
+        tick(office, "sure");
+        press(office, "Block all credit|Blokkeer al het tegoed");
         read(office, "All credit is blocked|Al het tegoed is geblokkeerd");
         press(office, "Erase this family|Dit gezin wissen", "Winterjas.*");
         look(office, "A mistake of ours|Een fout van ons");

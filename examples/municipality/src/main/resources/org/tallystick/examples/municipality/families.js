@@ -88,7 +88,7 @@ function childCard(child) {
 
 const isRunning = right => right.active && !of(right).ended;
 const eraseForm = (id, running) => el('div.danger', running
-  ? form(el('p', REASONS.StillRunning), [say('Block all credit', 'Blokkeer al het tegoed'), async () => {
+  ? form([el('p', REASONS.StillRunning), tick(say('This family may no longer pay with its credit.', 'Dit gezin mag niet meer met het tegoed betalen.'), 'sure', { required: true })], [say('Block all credit', 'Blokkeer al het tegoed'), async () => {
     const { children } = await ask('family', { id }); // a colleague may have corrected an amount since
     for (const { owner, grants } of children.flatMap(one => one.rights).filter(isRunning)) await ask('correct', { owner, granted: grants[0].granted, active: false, reason: 'REVIEW' });
     await town.redraw(say('All credit is blocked. You can now erase this family.', 'Al het tegoed is geblokkeerd. U kunt dit gezin nu wissen.'));
