@@ -25,6 +25,7 @@ final class Dialer {
     private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
     private static final int MAX_FAILURES = 20;
     private static final int BELIEVED_ROUNDS = 6;
+    private static final int RETRIES_WHILE_BEHIND = 8;
 
     private final IoThread io;
     private final NodeRuntime runtime;
@@ -175,7 +176,11 @@ final class Dialer {
             }
             dialAll(); // there is room for one more
         } else if (dialled != null) {
-            retry(dialled, lasting);
+            // A node that has just joined may not have read the block yet that admits the other.
+            boolean maybeBehind = ending.byUs()
+                    && ending.code() == DisconnectReason.NOT_ADMITTED
+                    && dialled.failures < RETRIES_WHILE_BEHIND;
+            retry(dialled, lasting && !maybeBehind);
         }
     }
 

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.Hash;
@@ -58,6 +59,20 @@ class HandshakeTest extends TransportTestBase {
                 () -> rejected(one, true, DisconnectReason.NOT_ADMITTED)
                         && rejected(two, false, DisconnectReason.NOT_ADMITTED));
         assertThat(rejections(two).get(0).text()).contains(two.id().toString());
+    }
+
+    @Test
+    void aNodeThatWasBehindSoonDialsThePeerItRejected() {
+        AtomicInteger asked = new AtomicInteger();
+        Duration brief = Duration.ofMillis(10);
+        TestNode one = start(1, transport());
+        TestNode behind = start(
+                2,
+                CHAIN,
+                1,
+                id -> asked.incrementAndGet() > 3,
+                timed(t -> t.withRetry(brief, brief, Duration.ofHours(1)), one));
+        awaitConnected(one, behind);
     }
 
     @Test
