@@ -34,7 +34,7 @@ public sealed interface Health {
      * @param clock what is wrong with a clock, if the host's differs from the ledger's time by more than 5 s
      * @param lacks versions that the governors have released and this node does not have; it stops when one comes into force
      * @param projection its lag, when it has failed or has been behind for 5 s
-     * @param attachments what the node fails to do with attachments, if anything
+     * @param services the {@linkplain LedgerService#warnings() warnings} of its services, such as the gateway
      */
     record Running(
             Role role,
@@ -43,7 +43,7 @@ public sealed interface Health {
             Optional<ClockDifference> clock,
             List<MissingVersion> lacks,
             Optional<Projection.Lag> projection,
-            Optional<String> attachments)
+            List<String> services)
             implements Health {
         /** Of a node whose services, if any, keep up. */
         public Running(
@@ -52,7 +52,7 @@ public sealed interface Health {
                 StoreDamage damage,
                 Optional<ClockDifference> clock,
                 List<MissingVersion> lacks) {
-            this(role, missing, damage, clock, lacks, Optional.empty(), Optional.empty());
+            this(role, missing, damage, clock, lacks, Optional.empty(), List.of());
         }
 
         /** What needs an operator's attention although the ledger works, each with its remedy. */
@@ -67,14 +67,15 @@ public sealed interface Health {
             clock.ifPresent(difference -> all.add(difference.suggestion()));
             lacks.forEach(version -> all.add(version.suggestion()));
             projection.ifPresent(lag -> all.add(lag.suggestion()));
-            attachments.ifPresent(all::add);
+            all.addAll(services);
             return all;
         }
 
-        /** Copies the list. */
+        /** Copies the lists. */
         public Running {
             missing = List.copyOf(missing);
             lacks = List.copyOf(lacks);
+            services = List.copyOf(services);
         }
     }
 

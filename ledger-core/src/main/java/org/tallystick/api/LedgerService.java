@@ -1,5 +1,7 @@
 package org.tallystick.api;
 
+import java.util.List;
+
 /**
  * A part that runs beside a node and ends with it, such as the HTTP gateway. An instance serves one node, once.
  *
@@ -11,6 +13,14 @@ public interface LedgerService extends AutoCloseable {
      * the node and the services that have started, and reaches the caller of {@link LedgerBuilder#open()}.
      */
     void start(Ledger ledger);
+
+    /**
+     * What needs an operator's attention now, each in English sentences with its remedy; part of {@link Health.Running}. Called
+     * often and on any thread, also before {@link #start}: it must not block, throw, or ask for the node's health.
+     */
+    default List<String> warnings() {
+        return List.of();
+    }
 
     /** Stops the service while the node still answers; returns when its threads and ports are released. Idempotent. */
     @Override

@@ -373,9 +373,9 @@ public final class AttachmentService implements LedgerAttachments {
         });
     }
 
-    /** What the node's health says about attachments. */
-    public Optional<String> problem() {
-        return problems.values().stream().findFirst();
+    @Override
+    public List<String> warnings() {
+        return List.copyOf(problems.values());
     }
 
     @Override
@@ -392,7 +392,7 @@ public final class AttachmentService implements LedgerAttachments {
                 Duration.ofMillis(newest - oldest),
                 duties.missing(),
                 duties.openOrders(),
-                problem());
+                warnings().stream().findFirst());
     }
 
     @Override

@@ -20,7 +20,6 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.internal.attachment.AttachmentService;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreDamageTracker;
@@ -303,7 +302,9 @@ public final class NodeSupervisor {
                 now.clock(),
                 now.lacks(),
                 lag,
-                service(AttachmentService.class).flatMap(AttachmentService::problem));
+                services.stream()
+                        .flatMap(service -> service.warnings().stream())
+                        .toList());
     }
 
     /** Whether another node is to replace the current one. */
