@@ -3,8 +3,8 @@ package org.tallystick.codec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import org.tallystick.model.SafeText;
 
 /**
  * Writes JSON, and reads it strictly. Every value is written in one way only: on one line if that has at most 100 characters,
@@ -113,18 +113,7 @@ public final class JsonText {
     }
 
     private static String quote(String text) {
-        StringBuilder out = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (Character.isISOControl(c)) {
-                out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-            } else {
-                out.append(c);
-            }
-        }
-        return out.append('"').toString();
+        return '"' + SafeText.line(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
     }
 
     /** An object of names and values in turns; a name whose value is null is left out. */
