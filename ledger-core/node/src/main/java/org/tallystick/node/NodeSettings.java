@@ -229,6 +229,7 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         InetSocketAddress local = read(Setting.GATEWAY_LISTEN, NodeSettings::address);
         HttpGateway gateway = HttpGateway.listen(local.getHostString(), local.getPort());
         each(Setting.GATEWAY_ADDRESSES, text -> gateway.address(URI.create(text)));
+        each(Setting.GATEWAY_PROXIES, gateway::trustedProxy);
         each(Setting.GATEWAY_ORIGINS, text -> gateway.allowOrigin(URI.create(text)));
         each(Setting.GATEWAY_READERS, text -> gateway.reader(AccountId.fromHex(text)));
         each(Setting.GATEWAY_PUBLIC, text -> gateway.publicScope(text.equals("all") ? "" : text));

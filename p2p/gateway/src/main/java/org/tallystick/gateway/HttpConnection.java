@@ -21,6 +21,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.NetUtil;
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -54,7 +55,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** The client's IP address; of IPv6 the network. */
-    final Object address;
+    Object address;
     /** When its stage began, in nanoseconds. */
     long since;
     /** The bytes of its request or answer. */
@@ -62,6 +63,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private final GatewayServer server;
     private final Channel channel;
+    private final InetAddress peer;
     private Stage stage;
 
     private int reads;
@@ -74,11 +76,16 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private EventFeed.Follower follower;
 
     HttpConnection(GatewayServer server, Channel channel) {
-        byte[] ip = ((InetSocketAddress) channel.remoteAddress()).getAddress().getAddress();
         this.server = server;
         this.channel = channel;
-        this.address = Bytes.copyOf(ip, 0, Math.min(ip.length, 8));
+        this.peer = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+        this.address = networkOf(peer);
         enter(Stage.IDLE);
+    }
+
+    private static Object networkOf(InetAddress client) {
+        byte[] ip = client.getAddress();
+        return Bytes.copyOf(ip, 0, Math.min(ip.length, 8));
     }
 
     private void enter(Stage next) {
@@ -147,6 +154,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void begin(HttpRequest begun) {
         head = begun;
+        address = networkOf(
+                server.settings.proxies().clientOf(peer, head.headers().getAll(TrustedProxies.HEADER)));
         chunks = 0;
         body = new ByteArrayOutputStream();
         if (HttpUtil.getContentLength(head, 0L) > maxBody()) {

@@ -39,6 +39,7 @@ public final class HttpGateway implements LedgerService {
     private final Set<String> publicScopes = new HashSet<>();
     private final List<URI> addresses = new ArrayList<>();
     private final Set<String> origins = new HashSet<>();
+    private final List<TrustedProxies.AddressRange> proxies = new ArrayList<>();
     private Optional<SSLContext> tls = Optional.empty();
     private GatewayLimits limits = GatewayLimits.DEFAULT;
     private Optional<WebApplication> application = Optional.empty();
@@ -88,6 +89,17 @@ public final class HttpGateway implements LedgerService {
     /** Lets the pages of another site call the gateway (CORS). */
     public HttpGateway allowOrigin(URI site) {
         return configure(() -> origins.add(origin(site).toString()));
+    }
+
+    /**
+     * Trusts a reverse proxy to name its clients in {@code X-Forwarded-For}, so that each of them has its own share of the
+     * gateway. The proxy must set that header or append to it. From all other addresses the header is ignored.
+     *
+     * @param range an IP address such as {@code 127.0.0.1}, or a range such as {@code 10.1.0.0/16}; not a host name
+     * @throws IllegalArgumentException for any other text, and for the range of all addresses
+     */
+    public HttpGateway trustedProxy(String range) {
+        return configure(() -> proxies.add(TrustedProxies.AddressRange.parse(range)));
     }
 
     /** Lets an account read everything here, whatever its roles. */
@@ -160,7 +172,16 @@ public final class HttpGateway implements LedgerService {
         }
         configure(() -> server = new GatewayServer(
                         ledger,
-                        new GatewaySettings(local, tls, addresses, origins, readers, publicScopes, limits, application))
+                        new GatewaySettings(
+                                local,
+                                tls,
+                                addresses,
+                                origins,
+                                new TrustedProxies(proxies),
+                                readers,
+                                publicScopes,
+                                limits,
+                                application))
                 .start());
     }
 
@@ -177,6 +198,7 @@ public final class HttpGateway implements LedgerService {
             Optional<SSLContext> tls,
             List<URI> addresses,
             Set<String> origins,
+            TrustedProxies proxies,
             Set<AccountId> readers,
             Set<String> publicScopes,
             GatewayLimits limits,
