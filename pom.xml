@@ -59,6 +59,11 @@
     <test.processes>1</test.processes>
     <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules that compute much keep it. -->
     <test.tuning>-XX:TieredStopAtLevel=1</test.tuning>
+    <!-- Set by the profile "coverage". -->
+    <coverage.agent />
+    <test.flags>@{coverage.agent} -Xmx1g ${test.tuning} -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${test.jvm.args}</test.flags>
+    <!-- The tag of acceptance tests that take too long for every build; each has a script of its own. -->
+    <acceptance.excluded>on-demand</acceptance.excluded>
 
     <!-- The warnings that refuse the build; see the profile "gates". -->
     <lint>-Xlint:all,-processing,-serial,-try</lint>
@@ -91,7 +96,7 @@
     <newest.spring-boot.version>4.2.0</newest.spring-boot.version>
     <slf4j.version>2.0.20</slf4j.version>
 
-    <!-- The oldest versions that an application may bring instead; HostEnvironment names them, HostEnvironmentTest uses them. -->
+    <!-- The oldest versions that an application may bring instead; HostEnvironment names them, HostEnvironmentIT uses them. -->
     <oldest.netty.version>4.1.138.Final</oldest.netty.version>
     <oldest.protobuf.version>3.25.5</oldest.protobuf.version>
 
@@ -114,6 +119,7 @@
     <deploy.plugin.version>3.1.4</deploy.plugin.version>
     <enforcer.plugin.version>3.6.2</enforcer.plugin.version>
     <install.plugin.version>3.1.4</install.plugin.version>
+    <jacoco.plugin.version>0.8.16</jacoco.plugin.version>
     <jar.plugin.version>3.5.0</jar.plugin.version>
     <protobuf.plugin.version>3.10.3</protobuf.plugin.version>
     <resources.plugin.version>3.4.0</resources.plugin.version>
@@ -361,7 +367,19 @@
           <version>${surefire.plugin.version}</version>
           <configuration>
             <forkCount>${test.processes}</forkCount>
-            <argLine>-Xmx1g ${test.tuning} -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${test.jvm.args}</argLine>
+            <argLine>${test.flags}</argLine>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.plugin.version}</version>
+          <configuration>
+            <forkCount>${test.processes}</forkCount>
+            <argLine>${test.flags}</argLine>
+            <!-- The classes, not the jar: tests find contracts and resources as those of the fast tier do. -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <excludedGroups>${acceptance.excluded}</excludedGroups>
           </configuration>
         </plugin>
         <plugin>
@@ -473,11 +491,75 @@
 
   <profiles>
     <profile>
-      <!-- Tests with a browser and other programs; examples/browser-test.sh runs them. -->
+      <!-- The second tier of tests, instead of the first. .ci/acceptance installs the programs that it needs, and runs it. -->
       <id>acceptance</id>
       <modules>
         <module>examples/acceptance</module>
       </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Of the first tier only the random tests run again, at their full length. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <groups>long-run</groups>
+              <reportsDirectory>${project.build.directory}/long-run-reports</reportsDirectory>
+              <systemPropertyVariables>
+                <tallystick.runs>full</tallystick.runs>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <plugin>
+            <!-- Classes named *IT: several nodes, other processes, a browser. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Writes target/site/jacoco in each module: what the module's own tests of the first tier cover. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.plugin.version}</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+            </configuration>
+            <executions>
+              <execution>
+                <id>measure</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>org.tallystick.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>linux-on-arm</id>

@@ -79,9 +79,9 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Netty's native code stops working in a JVM in which another copy of it was unloaded, as RedeploymentTest does. -->
+          <!-- Netty's native code stops working in a JVM in which another copy of it was unloaded, as RedeploymentIT does. -->
           <reuseForks>false</reuseForks>
         </configuration>
       </plugin>
@@ -90,7 +90,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For HostEnvironmentTest. -->
+            <!-- For HostEnvironmentIT. -->
             <id>copy-oldest-versions</id>
             <phase>process-test-resources</phase>
             <goals>

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
@@ -25,6 +26,7 @@ import org.tallystick.p2p.NettyTransport;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** Replaces the library on four nodes, one at a time. {@code examples/rolling-upgrade.sh} gives it the jars of an earlier commit. */
+@Tag("on-demand")
 class RollingUpgradeIT extends Terminal {
     /** Uses only what both versions have. For each line of its input it issues one unit, and prints how many exist. */
     public static final class Host {

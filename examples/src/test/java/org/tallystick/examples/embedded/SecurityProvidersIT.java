@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application may register security providers in any order, and change it while nodes run. */
-class SecurityProvidersTest {
+class SecurityProvidersIT {
     private final Provider other = new BouncyCastleProvider();
 
     @AfterEach

@@ -24,7 +24,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** A validator whose disk is gone comes back from a backup that is older than its last votes. */
 @Timeout(120)
-class RestoredValidatorTest {
+class RestoredValidatorIT {
     @TempDir
     private Path directory;
 

@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
-class ErasureReceiptTest extends Holders {
+class ErasureReceiptIT extends Holders {
     private String check(long order, UnaryOperator<List<Claim>> change) throws IOException {
         Proof proof = nodes[TOWN].prove(new ReceiptOf(order)).join().resultOrThrow();
         Path file = Files.write(

@@ -39,7 +39,7 @@ import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Disclosure;
 
 /** The duties of erasure.md, one test each. */
-class PersonalDataTest extends Holders {
+class PersonalDataIT extends Holders {
     @Test
     void aBillIsHeldEncryptedReadForAPurposeAndShownInPart() throws Exception {
         Path file = Files.write(directory.resolve("scan"), AesGcm.random(10_000_000));

@@ -29,7 +29,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 import org.tallystick.testkit.store.StorageFaults;
 
 @Timeout(120)
-class EmbeddedClusterTest {
+class EmbeddedClusterIT {
     @TempDir
     private Path directory;
 

@@ -37,7 +37,7 @@ import org.tallystick.testkit.TokenCalls;
 
 /** A validator whose sorted files have rotted in one place is made whole by its peers. */
 @Timeout(120)
-class RepairedStoreTest {
+class RepairedStoreIT {
     @TempDir
     private Path directory;
 

@@ -94,7 +94,7 @@ import org.tallystick.testkit.TokenCalls;
 
 /** Decisions, upgrades, members, keys, stops and keepers over real sockets and disks. The documents quote this code. */
 @Timeout(120)
-class GovernedLedgerTest {
+class GovernedLedgerIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Scheme SCHEME = new Scheme("delft/sport/2027");
 

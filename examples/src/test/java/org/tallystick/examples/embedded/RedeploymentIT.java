@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server that replaces an application again and again, and does not end its own process or threads. */
 @Timeout(180)
-class RedeploymentTest {
+class RedeploymentIT {
     private static final int ROUNDS = 10;
     private static final int WARM_UP = 4;
 
@@ -46,7 +46,7 @@ class RedeploymentTest {
     @SuppressWarnings("unchecked")
     private static WeakReference<ClassLoader> deploy(Path directory) throws Exception {
         URL[] classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(RedeploymentTest::url)
+                .map(RedeploymentIT::url)
                 .toArray(URL[]::new);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -64,7 +64,7 @@ class RedeploymentTest {
     /** The threads of all copies of RocksDB, which the JVM does not know. */
     private static long threads() throws IOException {
         try (Stream<Path> tasks = Files.list(Path.of("/proc/self/task"))) {
-            return tasks.filter(RedeploymentTest::isOfRocksDb).count();
+            return tasks.filter(RedeploymentIT::isOfRocksDb).count();
         }
     }
 
@@ -84,13 +84,13 @@ class RedeploymentTest {
         for (int round = 0; round < ROUNDS; round++) {
             loaders.add(deploy(Files.createDirectory(directory.resolve("deployment-" + round))));
             if (round == WARM_UP) {
-                memoryBefore[0] = OpenCloseTest.residentKb();
+                memoryBefore[0] = OpenCloseIT.residentKb();
             }
         }
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> {
-                    long memory = OpenCloseTest.residentKb(); // after a collection
+                    long memory = OpenCloseIT.residentKb(); // after a collection
                     assertThat(loaders.stream().filter(loader -> loader.get() != null))
                             .as("class loaders")
                             .hasSizeLessThanOrEqualTo(KEPT_BY_JDK);

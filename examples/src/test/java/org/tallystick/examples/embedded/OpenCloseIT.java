@@ -42,7 +42,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.TokenCalls;
 
 @Timeout(180)
-class OpenCloseTest {
+class OpenCloseIT {
     private static final int ROUNDS = 80;
     private static final int WARM_UP = 45; // until the JVM has compiled what is used most
 
@@ -143,7 +143,7 @@ class OpenCloseTest {
                     .close();
             assertThat(released.getCount()).isEqualTo(1);
             assertThat(log.toString(StandardCharsets.UTF_8))
-                    .contains("a callback of the application has not returned", "OpenCloseTest.lambda");
+                    .contains("a callback of the application has not returned", "OpenCloseIT.lambda");
         } finally {
             System.setErr(before);
             released.countDown();

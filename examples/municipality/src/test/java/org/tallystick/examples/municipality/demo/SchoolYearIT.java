@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-class SchoolYearTest {
+class SchoolYearIT {
     /** The story in one process, where nodes are closed rather than killed. */
     @Test
     @Timeout(600)

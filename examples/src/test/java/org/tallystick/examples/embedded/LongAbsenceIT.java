@@ -24,7 +24,7 @@ import org.tallystick.testkit.TokenCalls;
 
 /** A validator that was away for longer than the others keep their blocks. */
 @Timeout(120)
-class LongAbsenceTest {
+class LongAbsenceIT {
     @TempDir
     private Path directory;
 

@@ -31,7 +31,7 @@ import org.tallystick.testkit.TokenCalls;
 
 /** A node joins a running cluster over real sockets with the state, and without the blocks before it. */
 @Timeout(120)
-class JoinBySnapshotTest {
+class JoinBySnapshotIT {
     @TempDir
     private Path directory;
 

@@ -50,7 +50,7 @@ import tools.jackson.databind.JsonNode;
 /** One town of four real nodes; each test has a family of its own. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class TownTest {
+class TownLifeIT {
     private MadeUpTown town;
     private Townsfolk folk;
     private TownClient officer;

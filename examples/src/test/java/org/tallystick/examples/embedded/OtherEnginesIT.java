@@ -38,7 +38,7 @@ import org.tallystick.testkit.TokenCalls;
 
 /** Engines other than {@code bft} in real nodes, one of them from outside the library. */
 @Timeout(120)
-class OtherEnginesTest {
+class OtherEnginesIT {
     @TempDir
     private Path directory;
 

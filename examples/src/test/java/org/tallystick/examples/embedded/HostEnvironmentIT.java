@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an application's class path and Java runtime may lack, each tried in a JVM of its own. */
-class HostEnvironmentTest {
+class HostEnvironmentIT {
     private static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));
     private static final String CLASS_PATH =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));

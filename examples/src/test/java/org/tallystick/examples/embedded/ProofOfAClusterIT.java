@@ -27,7 +27,7 @@ import org.tallystick.testkit.TokenCalls;
 
 /** A proof made by a running node of four, checked by the command that people use. */
 @Timeout(120)
-class ProofOfAClusterTest {
+class ProofOfAClusterIT {
     @TempDir
     private Path directory;
 

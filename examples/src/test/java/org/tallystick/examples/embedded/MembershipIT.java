@@ -42,7 +42,7 @@ import org.tallystick.testkit.TokenCalls;
 
 /** Validators come and go on a running ledger: real sockets, real disks, real signatures. */
 @Timeout(180)
-class MembershipTest {
+class MembershipIT {
     @TempDir
     private Path directory;
 

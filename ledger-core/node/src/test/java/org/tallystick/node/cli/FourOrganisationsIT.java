@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class FourOrganisationsTest extends Terminal {
+class FourOrganisationsIT extends Terminal {
     private void decide(String change) throws Exception {
         until("a", "status", "Calls become final");
         String id = member("id", "a", "propose " + change);

@@ -29,7 +29,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 
-class BadHoldersTest extends Holders {
+class BadHoldersIT extends Holders {
     @Test
     void withoutCustodyOrWithAnothersNoCallNamesAnAttachment() {
         Attachment<Bill> bill = bill(0);

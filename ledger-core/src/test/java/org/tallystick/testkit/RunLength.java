@@ -1,0 +1,11 @@
+package org.tallystick.testkit;
+
+/** How long a {@link LongRun} is: short, unless the system property {@code tallystick.runs} is {@code full}. */
+public final class RunLength {
+    private RunLength() {}
+
+    /** The number of rounds, seeds or samples for this run. */
+    public static int of(int shortForm, int fullForm) {
+        return "full".equals(System.getProperty("tallystick.runs")) ? fullForm : shortForm;
+    }
+}
