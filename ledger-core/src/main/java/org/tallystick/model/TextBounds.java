@@ -20,8 +20,8 @@ final class TextBounds {
             throw new IllegalArgumentException(what + " has an unpaired surrogate, which UTF-8 cannot encode", e);
         }
         if (size < min || size > max) {
-            throw new IllegalArgumentException(
-                    what + " has " + min + " to " + max + " bytes of UTF-8, not " + size + ": " + text);
+            throw new IllegalArgumentException(what + " has " + min + " to " + max + " bytes of UTF-8, not " + size
+                    + ": " + SafeText.line(text, max));
         }
     }
 
@@ -29,7 +29,8 @@ final class TextBounds {
     static void requireAscii(String text, int max, String what) {
         boolean printable = text.chars().allMatch(c -> c >= 0x20 && c < 0x7F);
         if (text.isEmpty() || text.length() > max || !printable) {
-            throw new IllegalArgumentException(what + " has 1 to " + max + " printable ASCII characters: " + text);
+            throw new IllegalArgumentException(
+                    what + " has 1 to " + max + " printable ASCII characters: " + SafeText.line(text, max));
         }
     }
 }
