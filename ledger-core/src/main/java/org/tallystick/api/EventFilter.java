@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.Announced.Position;
 import org.tallystick.contract.ContractRecords;
@@ -16,10 +17,10 @@ record EventFilter<E extends Event>(
         int index = 0;
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
-                Position at = new Position(block.height(), index++);
+                Position at = new Position(block.height(), index++, Optional.of(block.hash()));
                 if (event.contract().equals(records.id())
                         && event.name().equals(type.getSimpleName())
-                        && at.compareTo(from) >= 0) {
+                        && !at.isBefore(from)) {
                     listener.accept(new Announced<>(type.cast(CallResult.read(records, event)), at, receipt));
                 }
             }

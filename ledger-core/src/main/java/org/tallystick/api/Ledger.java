@@ -71,6 +71,14 @@ public interface Ledger extends AutoCloseable {
     /** The final block at a height, or empty when there is none yet. */
     CompletableFuture<Optional<FinalBlock>> block(long height);
 
+    /**
+     * The hash of the final block at a height, also of a pruned one. Compare it with the hash that was stored beside a height
+     * before trusting that height: a restore or a recovery can lose blocks.
+     *
+     * @return empty above the head, and for old blocks that this node skipped with a snapshot
+     */
+    CompletableFuture<Optional<Hash>> blockHash(long height);
+
     /** The final block with a hash, or empty when this node has none. */
     CompletableFuture<Optional<FinalBlock>> block(Hash hash);
 
@@ -168,22 +176,35 @@ public interface Ledger extends AutoCloseable {
     CompletableFuture<Long> nextSequence(AccountId account, int lane);
 
     /**
-     * Delivers every final block from a height on, each once and in order. See {@link BlockListener} for threads.
+     * Delivers every final block from a height on, each once and in order. See {@link BlockListener} for threads. To resume
+     * after blocks that have been processed, use {@link #subscribe(Announced.Position, BlockListener)}.
      *
      * @param fromHeight at least 0
      * @throws BlocksNotKeptException when this node does not keep that block; names the first height that it keeps
      */
-    Subscription subscribe(long fromHeight, BlockListener listener);
+    default Subscription subscribe(long fromHeight, BlockListener listener) {
+        return subscribe(Announced.Position.startOf(fromHeight), listener);
+    }
 
     /**
-     * Delivers every event of one type in final blocks, each once and in order; otherwise as {@link #subscribe(long,
-     * BlockListener)}.
+     * Delivers every final block from a position on, provided that the position's block is in this node's chain. If the node
+     * has another block there, the subscription ends with {@link HistoryMismatchException} and delivers nothing. While the
+     * node has no block there yet, it waits. The node's health names both cases until the subscription is closed.
+     *
+     * @param from such as {@link Announced.Position#after} the last block that was processed
+     * @throws BlocksNotKeptException when this node does not keep the first block to deliver
+     */
+    Subscription subscribe(Announced.Position from, BlockListener listener);
+
+    /**
+     * Delivers every event of one type in final blocks, each once and in order; otherwise as {@link
+     * #subscribe(Announced.Position, BlockListener)}.
      *
      * @param from where to begin: {@link Announced.Position#START}, or the {@code next()} of the last event that was handled
      */
     default <E extends Event> Subscription subscribe(
             Class<E> type, Announced.Position from, Consumer<Announced<E>> listener) {
-        return subscribe(from.height(), new EventFilter<>(records(type), type, from, listener));
+        return subscribe(from, new EventFilter<>(records(type), type, from, listener));
     }
 
     /**

@@ -102,9 +102,10 @@ public interface Projection extends LedgerService {
      *
      * @param rows fewer than the limit when they have more than 1 MiB together
      * @param height they reflect all blocks up to this one, and those of a table possibly later ones
+     * @param block the hash of the block at that height, as the database has it
      * @param next where to continue; empty at the end
      */
-    record RowPage(List<Row> rows, long height, Optional<String> next) {}
+    record RowPage(List<Row> rows, long height, Hash block, Optional<String> next) {}
 
     /** How far the copy is behind. Never blocks. */
     Lag lag();

@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 public interface Subscription extends AutoCloseable {
     /**
      * Completes when the subscription has ended. That is normally after {@link #close()}, else exceptionally with what the
-     * listener threw, {@link BlocksNotKeptException}, {@link LedgerClosedException}, or the fault of the store.
+     * listener threw, {@link BlocksNotKeptException}, {@link HistoryMismatchException},
+     * {@link LedgerClosedException}, or the fault of the store.
      */
     CompletableFuture<Void> ended();
 

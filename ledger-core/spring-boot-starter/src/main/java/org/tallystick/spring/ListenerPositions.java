@@ -74,11 +74,11 @@ interface ListenerPositions {
         public void advance(String listener, Position from, Position next, Runnable work) {
             transactions.executeWithoutResult(status -> {
                 Position stored = lock(listener).stream()
-                        .filter(one -> one.compareTo(from) >= 0)
+                        .filter(one -> !one.isBefore(from))
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalStateException("the database has gone back, and so does the listener"));
-                if (stored.compareTo(next) < 0) {
+                if (stored.isBefore(next)) {
                     sql.update(
                             "update listener_positions set block_height = ?, event_index = ? where chain_id = ? and listener = ?",
                             next.height(),
@@ -93,7 +93,7 @@ interface ListenerPositions {
         private List<Position> lock(String listener) {
             return sql.query(
                     "select block_height, event_index from listener_positions where chain_id = ? and listener = ? for update",
-                    (row, number) -> new Position(row.getLong(1), row.getInt(2)),
+                    (row, number) -> new Position(row.getLong(1), row.getInt(2), Optional.of(Hash.ZERO)),
                     chain,
                     listener);
         }

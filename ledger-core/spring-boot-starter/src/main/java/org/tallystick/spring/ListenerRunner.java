@@ -85,7 +85,7 @@ final class ListenerRunner implements Runnable {
             while (!stopping.await(20, TimeUnit.MILLISECONDS)) {
                 try {
                     if (ledger.health().isRunning()) { // before that, a new node does not know its first block
-                        reached = positions.load(name, new Position(ledger.firstKept(), 0));
+                        reached = positions.load(name, Position.startOf(ledger.firstKept()));
                         follow(reached);
                     }
                 } catch (RuntimeException | MalformedException | Error e) {
@@ -114,7 +114,7 @@ final class ListenerRunner implements Runnable {
                             .orElseThrow(() -> new BlocksNotKeptException(wanted, ledger.firstKept())),
                     from);
             if (height % BLOCKS_BETWEEN_MARKS == 0) {
-                advance(new Position(height, 0), () -> {});
+                advance(Position.startOf(height), () -> {});
             }
         }
     }
@@ -123,10 +123,10 @@ final class ListenerRunner implements Runnable {
         int index = 0;
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
-                Position at = new Position(block.height(), index++);
+                Position at = new Position(block.height(), index++, Optional.of(block.hash()));
                 if (event.contract().equals(records.id())
                         && event.name().equals(type.getSimpleName())
-                        && at.compareTo(from) >= 0) {
+                        && !at.isBefore(from)) {
                     Event typed = records.event(event);
                     Object argument =
                             method.getParameterTypes()[0] == type ? typed : new Announced<>(typed, at, receipt);

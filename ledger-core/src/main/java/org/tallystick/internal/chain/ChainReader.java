@@ -118,6 +118,11 @@ public record ChainReader(StoreReader store) {
         return read(store, ColumnFamily.HEADERS, Columns.height(height), () -> "header " + height, HeaderCodec::decode);
     }
 
+    /** The hash of a final block, from its own header or from that of its child. */
+    public Optional<Hash> hash(long height) {
+        return header(height).map(HeaderCodec::hash).or(() -> header(height + 1).map(BlockHeader::parent));
+    }
+
     /** Encoded headers right below a height, the highest first; fewer when some are not kept. */
     public List<Bytes> headersBelow(long height, int most) {
         List<Bytes> headers = new ArrayList<>();

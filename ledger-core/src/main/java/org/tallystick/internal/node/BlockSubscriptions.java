@@ -2,19 +2,26 @@ package org.tallystick.internal.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.Announced.Position;
 import org.tallystick.api.BlockListener;
 import org.tallystick.api.BlocksNotKeptException;
 import org.tallystick.api.FinalBlock;
+import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Subscription;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -26,10 +33,15 @@ final class BlockSubscriptions {
     /** How often a healthy node tries to read a block. */
     private static final int MAX_TRIES = 10;
 
+    private static final int MAX_WARNINGS = 8;
+
     private final NodeSupervisor owner;
     private final NodeRuntime runtime;
     private final Executor callbacks;
     private final List<Feed> feeds = new CopyOnWriteArrayList<>();
+
+    /** The subscriptions that ended on a lost block and have not been closed, with that block's height. */
+    private final Map<Feed, Long> mismatched = new ConcurrentHashMap<>();
 
     BlockSubscriptions(NodeSupervisor owner, NodeRuntime runtime) {
         this.owner = owner;
@@ -37,21 +49,35 @@ final class BlockSubscriptions {
         this.callbacks = runtime.callbacks("subscriptions"); // so that slow listeners do not hold up answers at all
     }
 
-    Subscription add(long fromHeight, BlockListener listener) {
-        if (fromHeight < 0) {
-            throw new IllegalArgumentException("a subscription begins at height 0 or above, not " + fromHeight);
-        }
+    Subscription add(Position from, BlockListener listener) {
+        long fromHeight = from.nextHeight();
         long firstKept = owner.node().chain().keptFrom();
         if (fromHeight < firstKept) {
             throw new BlocksNotKeptException(fromHeight, firstKept);
         }
-        Feed feed = new Feed(fromHeight, listener);
+        Feed feed = new Feed(from, listener);
         feeds.add(feed);
         if (owner.isClosed()) {
             feed.end(new LedgerClosedException());
         }
         feed.wake();
         return feed;
+    }
+
+    /** Names the subscribers that have seen blocks which this node lacks. */
+    List<String> warnings() {
+        long head = owner.node().chain().head().height();
+        Stream<String> ahead = feeds.stream()
+                .map(feed -> feed.seen)
+                .filter(seen -> seen.block().isPresent() && seen.height() > head)
+                .map(
+                        seen -> "A subscriber has seen block " + seen.height() + ", but this node has only block "
+                                + head
+                                + ". If the ledger has lost blocks by a restore or a recovery, rebuild what the subscriber derived.");
+        Stream<String> lost = mismatched.values().stream()
+                .map(height -> "A subscription has ended, as this node has another block " + height
+                        + " than the subscriber has seen. Rebuild what the subscriber derived.");
+        return Stream.concat(ahead, lost).distinct().limit(MAX_WARNINGS).toList();
     }
 
     void wake() {
@@ -67,11 +93,11 @@ final class BlockSubscriptions {
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private final AtomicInteger woken = new AtomicInteger(); // 0 while it waits for a new block
         private volatile boolean over;
-        private volatile long next; // written by one thread at a time, as what follows
+        private volatile Position seen; // written by one thread at a time, as what follows
         private volatile int tries;
 
-        Feed(long next, BlockListener listener) {
-            this.next = next;
+        Feed(Position from, BlockListener listener) {
+            this.seen = from;
             this.listener = listener;
         }
 
@@ -83,21 +109,38 @@ final class BlockSubscriptions {
 
         /** Reads the next block, or waits until there is one. */
         private void goOn() {
-            int seen;
+            int wakeUps;
             do {
-                seen = woken.get();
+                wakeUps = woken.get();
+                long next = seen.nextHeight();
                 NodeParts node = owner.node();
                 FinalChain chain = node.chain();
+                BlockState head = chain.head();
                 if (over) {
                     return;
                 } else if (next < chain.keptFrom()) {
                     end(new BlocksNotKeptException(next, chain.keptFrom()));
                     return;
-                } else if (next <= chain.head().height()) {
+                } else if (contradicts(head.height(), head.hash())) {
+                    endMismatched();
+                    return;
+                } else if (next <= head.height()) {
                     node.reads().ask(() -> node.block(next)).whenCompleteAsync(this::take, callbacks);
                     return;
                 }
-            } while (!woken.compareAndSet(seen, 0));
+            } while (!woken.compareAndSet(wakeUps, 0));
+        }
+
+        private boolean contradicts(long height, Hash hash) {
+            return seen.height() == height && !seen.block().orElse(hash).equals(hash);
+        }
+
+        private void endMismatched() {
+            mismatched.put(this, seen.height());
+            if (over) { // closed meanwhile
+                mismatched.remove(this);
+            }
+            end(new HistoryMismatchException(seen.height()));
         }
 
         private void take(Optional<FinalBlock> block, Throwable fault) {
@@ -105,16 +148,23 @@ final class BlockSubscriptions {
                 return;
             }
             if (fault != null || block.isEmpty()) {
-                tryLater(fault == null ? new LedgerException("block " + next + " cannot be found") : fault);
+                tryLater(
+                        fault == null ? new LedgerException("block " + seen.nextHeight() + " cannot be found") : fault);
+                return;
+            }
+            FinalBlock found = block.get();
+            if (contradicts(found.height(), found.hash())
+                    || contradicts(found.height() - 1, found.block().header().parent())) {
+                endMismatched();
                 return;
             }
             try {
-                listener.onBlock(block.get());
+                listener.onBlock(found);
             } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
                 end(e);
                 return;
             }
-            next = block.get().block().header().height() + 1;
+            seen = Position.after(found.height(), found.hash());
             tries = 0;
             goOn();
         }
@@ -124,7 +174,7 @@ final class BlockSubscriptions {
             int failed = owner.isWaiting() ? 0 : tries + 1;
             tries = failed;
             if (failed < MAX_TRIES) {
-                LOG.debug("block {} cannot be read for a subscription, and is tried again", next, fault);
+                LOG.debug("block {} cannot be read for a subscription, and is tried again", seen.nextHeight(), fault);
                 runtime.schedule(PAUSE, this::goOn);
             } else {
                 end(fault);
@@ -134,7 +184,7 @@ final class BlockSubscriptions {
         private void end(Throwable reason) {
             if (stop()) {
                 if (!(reason instanceof LedgerClosedException)) {
-                    LOG.warn("a subscription has ended at block {}", next, reason);
+                    LOG.warn("a subscription has ended at block {}", seen.nextHeight(), reason);
                 }
                 callbacks.execute(() -> ended.completeExceptionally(reason));
             }
@@ -155,6 +205,7 @@ final class BlockSubscriptions {
             if (stop()) {
                 ended.complete(null);
             }
+            mismatched.remove(this);
         }
     }
 }

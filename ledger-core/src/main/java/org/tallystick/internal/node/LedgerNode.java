@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.Announced;
 import org.tallystick.api.BlockListener;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallResult;
@@ -273,6 +274,12 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     }
 
     @Override
+    public CompletableFuture<Optional<Hash>> blockHash(long height) {
+        requireHeight(height);
+        return read(now -> now.queries().read(() -> now.chain().reader().hash(height)));
+    }
+
+    @Override
     public CompletableFuture<Optional<FinalBlock>> block(Hash hash) {
         return read(now -> now.queries().read(() -> {
             ChainReader reader = now.chain().reader();
@@ -355,8 +362,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     }
 
     @Override
-    public Subscription subscribe(long fromHeight, BlockListener listener) {
-        return owner.subscriptions().add(fromHeight, listener);
+    public Subscription subscribe(Announced.Position from, BlockListener listener) {
+        return owner.subscriptions().add(from, listener);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
@@ -289,7 +290,7 @@ public final class NodeSupervisor {
     }
 
     private Health withLag(Health health) {
-        if (services.isEmpty() || !(health instanceof Health.Running now)) {
+        if (!(health instanceof Health.Running now)) {
             return health;
         }
         Optional<Projection.Lag> lag = service(Projection.class)
@@ -302,8 +303,9 @@ public final class NodeSupervisor {
                 now.clock(),
                 now.lacks(),
                 lag,
-                services.stream()
-                        .flatMap(service -> service.warnings().stream())
+                Stream.concat(
+                                services.stream().flatMap(service -> service.warnings().stream()),
+                                subscriptions.warnings().stream())
                         .toList());
     }
 

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.tallystick.api.Announced.Position;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
@@ -51,6 +50,13 @@ final class EventFeed {
 
     /** A stream of {@code blocks}, {@code events} or {@code rows}. */
     record Wanted(String kind, Optional<String> contract, Optional<String> name, Position from) {}
+
+    /** A place in a stream: a block, and an index among its items. */
+    record Position(long height, int index) {
+        Position next() {
+            return new Position(height, index + 1);
+        }
+    }
 
     private record Message(String contract, String name, String json) {
         static Message of(RowDocument row) {

@@ -216,7 +216,9 @@ public final class SqlProjection implements Projection {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(false); // else PostgreSQL sends all rows at once
             connection.setNetworkTimeout(Runnable::run, 10_000);
-            RowPage page = table.select(connection, selection, height(connection, table));
+            long height = height(connection, table);
+            Hash block = ledger.blockHash(height).join().orElse(Hash.ZERO);
+            RowPage page = table.select(connection, selection, height, block);
             connection.rollback();
             return page;
         } catch (SQLException e) {

@@ -93,7 +93,8 @@ record SqlTable(String name, Map<String, SqlColumn> columns, boolean log, boolea
     }
 
     /** Reads a page. It continues after the last row's values, so rows that come or go meanwhile shift nothing. */
-    Projection.RowPage select(Connection connection, Projection.Selection wanted, long height) throws SQLException {
+    Projection.RowPage select(Connection connection, Projection.Selection wanted, long height, Hash block)
+            throws SQLException {
         Optional<String> order = wanted.order().map(this::column);
         if (order.isPresent()
                 && columns.get(order.get()).type().maxSize() > MAX_ORDERED_BYTES) { // it becomes part of an address
@@ -122,7 +123,7 @@ record SqlTable(String name, Map<String, SqlColumn> columns, boolean log, boolea
             select.setFetchSize(100);
             bind(select, values);
             try (ResultSet found = select.executeQuery()) {
-                return page(found, order, wanted.limit(), height);
+                return page(found, order, wanted.limit(), height, block);
             } finally {
                 select.setQueryTimeout(0); // H2 keeps it for the connection, which may be the host's next
             }
@@ -147,14 +148,14 @@ record SqlTable(String name, Map<String, SqlColumn> columns, boolean log, boolea
                 + (absentFollow ? " or " + column + " is null)" : ")");
     }
 
-    private Projection.RowPage page(ResultSet found, Optional<String> order, int limit, long height)
+    private Projection.RowPage page(ResultSet found, Optional<String> order, int limit, long height, Hash block)
             throws SQLException {
         List<Projection.Row> rows = new ArrayList<>();
         String cursor = "";
         int bytes = 0;
         while (found.next()) {
             if (rows.size() == limit || bytes > MAX_PAGE_BYTES) {
-                return new Projection.RowPage(rows, height, Optional.of(cursor));
+                return new Projection.RowPage(rows, height, block, Optional.of(cursor));
             }
             Projection.Row row = new Projection.Row(
                     Bytes.wrap(found.getBytes(1)),
@@ -169,7 +170,7 @@ record SqlTable(String name, Map<String, SqlColumn> columns, boolean log, boolea
             bytes += row.value().size();
             rows.add(row);
         }
-        return new Projection.RowPage(rows, height, Optional.empty());
+        return new Projection.RowPage(rows, height, block, Optional.empty());
     }
 
     private Object parse(String column, String text) {
