@@ -138,6 +138,8 @@ final class ContractRoutes {
         ContractId contract = maker.decoder(request.get("contract")).schema().contract();
         String name = request.get("name");
         Optional<String> order = request.find("order");
+        Optional<ListCursor> after = request.find("after").map(ListCursor::parse);
+        after.ifPresent(cursor -> cursor.position().requireOn(ledger));
         Projection.RowPage page = projection.list(new Projection.Selection(
                 contract,
                 name,
@@ -146,8 +148,16 @@ final class ContractRoutes {
                         .toList(),
                 order.map(field -> field.replaceFirst("^-", "")).filter(field -> !field.isEmpty()),
                 order.orElse("").startsWith("-"),
-                request.find("after"),
+                after.map(ListCursor::row),
                 (int) request.number("limit", 50, 1, Projection.MAX_ROWS)));
+        long seen = after.map(cursor -> cursor.position().seenHeight()).orElse(0L);
+        if (page.height() < seen) { // a change in between would be neither in the pages nor in the stream after them
+            throw ChainPosition.behind("this node's list", page.height(), seen);
+        }
+        ChainPosition position = ChainPosition.after(page.height(), page.block());
+        if (after.isPresent()) {
+            position.requireOn(ledger); // both pages are then of one history
+        }
         List<RowDocument> rows = new ArrayList<>();
         for (Projection.Row row : page.rows()) {
             if (row.transaction().isPresent()) {
@@ -164,7 +174,24 @@ final class ContractRoutes {
                         .ifPresent(rows::add);
             }
         }
-        return new RowList(page.height(), rows, page.next());
+        Optional<String> next = page.next().map(row -> new ListCursor(position, row).toString());
+        return new RowList(page.height(), position.toString(), rows, next);
+    }
+
+    /** Where a list goes on: after a row as the projection names it, in the history of the page before. */
+    private record ListCursor(ChainPosition position, String row) {
+        static ListCursor parse(String text) {
+            String[] parts = text.split("~", 2);
+            if (parts.length < 2 || ChainPosition.parse(parts[0]).seen().isEmpty()) {
+                throw new IllegalArgumentException("after is the member next of the page before");
+            }
+            return new ListCursor(ChainPosition.parse(parts[0]), parts[1]);
+        }
+
+        @Override
+        public String toString() {
+            return position + "~" + row;
+        }
     }
 
     private static Projection.Filter filter(String text) {

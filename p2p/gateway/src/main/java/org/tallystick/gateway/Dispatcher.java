@@ -19,11 +19,18 @@ final class Dispatcher {
 
     private final List<Route> routes = new ArrayList<>();
     private final Map<Route.Worker, Executor> workers = new EnumMap<>(Route.Worker.class);
+    private final Ledger ledger;
     private final PageFiles files;
     private final WorkBudgets budgets;
     private final Readers readers;
 
-    Dispatcher(Ledger ledger, HttpGateway.GatewaySettings settings, NodeRuntime runtime, WorkBudgets budgets) {
+    Dispatcher(
+            Ledger ledger,
+            HttpGateway.GatewaySettings settings,
+            NodeRuntime runtime,
+            WorkBudgets budgets,
+            EventFeed feed) {
+        this.ledger = ledger;
         this.files = new PageFiles(settings.application());
         for (Route.Worker worker : Route.Worker.values()) {
             workers.put(
@@ -39,7 +46,7 @@ final class Dispatcher {
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ContractRoutes(ledger, settings.limits().timeout().dividedBy(2)).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
-        routes.addAll(EventFeed.routes(ledger));
+        routes.addAll(feed.routes());
         settings.application().map(Dispatcher::routeOf).ifPresent(routes::add);
         routes.add(Route.of(
                 "getOpenApi GET /v1/openapi.json",
@@ -53,7 +60,7 @@ final class Dispatcher {
                                         .filter(one -> !one.path().contains("app"))
                                         .toList(),
                                 ledger,
-                                request.audience.orElseThrow())));
+                                request.addresses.get(0))));
     }
 
     private static Route routeOf(WebApplication application) {
@@ -163,6 +170,7 @@ final class Dispatcher {
                 throw HttpProblem.busy("the client has gone");
             }
             budgets.require(request.payer); // again: its earlier requests have been charged by now
+            ChainPosition.requireMinHeight(ledger, request);
             return route.worker() == Route.Worker.NONE
                     ? route.handler().handle(request)
                     : budgets.spend(request.payer, () -> route.handler().handle(request));

@@ -100,7 +100,8 @@ final class Documents {
             Optional<Instant> time,
             Optional<AccountId> sender) {}
 
-    record RowList(long height, List<RowDocument> rows, Optional<String> next) {}
+    /** A page of a list. A stream from its {@code position} has the later changes. */
+    record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
 
     record PreviewDocument(
             List<String> sentences,

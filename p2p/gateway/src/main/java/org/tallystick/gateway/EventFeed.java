@@ -17,12 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.gateway.Documents.RowDocument;
 import org.tallystick.gateway.Route.Worker;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
@@ -32,8 +35,10 @@ import org.tallystick.spi.runtime.NodeRuntime;
 /**
  * Server-sent events for all readers. A block is turned into messages once, on one thread. A reader is only a position: it gets
  * the next piece when the socket has taken the last, so a slow one holds no more memory than that piece and misses nothing.
+ * Each block must follow from the reader's {@link ChainPosition}, so no reader gets messages of two histories.
  */
 final class EventFeed {
+    private static final String TYPE = "text/event-stream";
     private static final int MAX_PIECE = 32 << 10;
     private static final int MAX_BLOCKS_A_PIECE = 32;
     private static final long MAX_CACHED_BYTES = 16 << 20;
@@ -45,18 +50,32 @@ final class EventFeed {
     private final Executor thread;
     private final int maxFollowers;
     private final List<Object> payers = new ArrayList<>(); // one for each follower; on the server's thread
-    private final Map<String, List<Message>> cache = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Batch> cache = new LinkedHashMap<>(16, 0.75f, true);
     private long cachedBytes;
+    private ChainPosition cachedHistory = ChainPosition.parse("0"); // all blocks in the cache lead to it
 
     /** A stream of {@code blocks}, {@code events} or {@code rows}. */
-    record Wanted(String kind, Optional<String> contract, Optional<String> name, Position from) {}
-
-    /** A place in a stream: a block, and an index among its items. */
-    record Position(long height, int index) {
-        Position next() {
-            return new Position(height, index + 1);
+    record Wanted(String kind, Optional<String> contract, Optional<String> name, ChainPosition from) {
+        boolean matches(Message message) {
+            return contract.map(message.contract()::equals).orElse(true)
+                    && name.map(message.name()::equals).orElse(true);
         }
     }
+
+    /** The messages of a block. An entry that no schema describes keeps its index, so that all nodes count alike. */
+    private record Batch(Hash parent, Hash hash, List<Optional<Message>> messages) {
+        long bytes() {
+            return 200
+                    + messages.stream()
+                            .mapToLong(entry -> 100L
+                                    + entry.map(message -> message.json().length())
+                                            .orElse(0))
+                            .sum();
+        }
+    }
+
+    /** Some messages as text, and the position after them. */
+    private record Piece(String text, ChainPosition next) {}
 
     private record Message(String contract, String name, String json) {
         static Message of(RowDocument row) {
@@ -72,46 +91,55 @@ final class EventFeed {
         this.thread = runtime.serial("feed");
     }
 
-    static List<Route> routes(Ledger ledger) {
-        String type = "text/event-stream";
-        Route.Handler handler = request -> wanted(ledger, request);
+    List<Route> routes() {
         return List.of(
                 Route.of(
-                        "streamBlocks GET /v1/streams/blocks from",
+                        "streamBlocks GET /v1/streams/blocks from wait",
                         Route.ALL,
-                        Worker.NONE,
-                        type,
+                        Worker.BLOCKS,
+                        TYPE,
                         "Each final block as a BlockLine",
-                        handler),
+                        this::open),
                 Route.of(
-                        "streamEvents GET /v1/streams/events from contract name",
+                        "streamEvents GET /v1/streams/events from contract name wait",
                         Route.CONTRACT,
-                        Worker.NONE,
-                        type,
+                        Worker.BLOCKS,
+                        TYPE,
                         "Each event as a RowDocument",
-                        handler),
+                        this::open),
                 Route.of(
-                        "streamRows GET /v1/streams/rows from contract name",
+                        "streamRows GET /v1/streams/rows from contract name wait",
                         Route.CONTRACT,
-                        Worker.NONE,
-                        type,
+                        Worker.BLOCKS,
+                        TYPE,
                         "Each change of a table as a RowDocument",
-                        handler));
+                        this::open));
     }
 
-    private static Wanted wanted(Ledger ledger, GatewayRequest request) {
-        String from = request.headers.get(
-                "last-event-id",
-                request.find("from").orElse(Long.toString(ledger.head().height() + 1)));
-        if (!from.matches("[0-9]{1,18}(\\.[0-9]{1,9})?")) {
-            throw new IllegalArgumentException("a position is HEIGHT or HEIGHT.INDEX");
+    /** A stream; or with {@code wait=false} one piece as a whole answer, for clients that cannot keep a connection. */
+    private Object open(GatewayRequest request) {
+        String wait = request.find("wait").orElse("true");
+        if (!wait.matches("true|false")) {
+            throw new IllegalArgumentException("wait is true or false");
         }
-        String[] parts = (from + ".0").split("\\.");
-        Wanted wanted = new Wanted(
-                request.path.split("/")[3],
-                request.find("contract"),
-                request.find("name"),
-                new Position(Long.parseLong(parts[0]), Integer.parseInt(parts[1])));
+        Wanted wanted = wanted(request);
+        if (wait.equals("true")) {
+            return wanted;
+        }
+        return CompletableFuture.supplyAsync(() -> piece(wanted, wanted.from(), request.payer), thread)
+                .thenApply(piece -> {
+                    String retry = "retry: " + (isFollowedByMore(piece) ? 0 : 1_000) + "\n\n";
+                    return new HttpAnswer(200, TYPE, Bytes.utf8(piece.text() + retry), false);
+                });
+    }
+
+    private Wanted wanted(GatewayRequest request) {
+        ChainPosition from = Optional.ofNullable(request.headers.get("last-event-id"))
+                .or(() -> request.find("from"))
+                .map(ChainPosition::parse)
+                .orElseGet(() -> ChainPosition.after(ledger.head()));
+        from.requireOn(ledger);
+        Wanted wanted = new Wanted(request.path.split("/")[3], request.find("contract"), request.find("name"), from);
         boolean rows = wanted.kind().equals("rows");
         wanted.contract()
                 .map(new DocumentMaker(ledger)::decoder)
@@ -138,7 +166,7 @@ final class EventFeed {
                 "PRUNED",
                 "the " + kind + " of height " + height + " are not kept here; "
                         + (kind.equals("rows")
-                                ? "read the list, and follow from the height after it"
+                                ? "read the list, and follow from its position"
                                 : "the first block is " + ledger.firstKept()));
     }
 
@@ -153,58 +181,111 @@ final class EventFeed {
         return new Follower(wanted, payer, channel, access);
     }
 
-    /** The messages of a block; empty while it is not final. */
-    private Optional<List<Message>> messages(String kind, long height) {
-        List<Message> messages = cache.get(kind + height);
-        if (messages == null) {
-            messages = height > ledger.head().height()
-                    ? null
-                    : kind.equals("rows") ? rows(height).orElse(null) : ofBlock(kind, height);
-            if (messages != null) {
-                while (cachedBytes > MAX_CACHED_BYTES) {
-                    cachedBytes -= size(cache.remove(cache.keySet().iterator().next()));
-                }
-                cache.put(kind + height, messages);
-                cachedBytes += size(messages);
+    /** The messages from a position on, up to the size of a piece. On the feed's thread. */
+    private Piece piece(Wanted wanted, ChainPosition from, Object payer) {
+        long began = runtime.nanoTime();
+        BlockRef head = ledger.head();
+        forgetLostBlocks(head);
+        from.requireConsistentWith(head);
+        ChainPosition next = from.seenHeight() == head.height() && from.index() == 0 ? ChainPosition.after(head) : from;
+        StringBuilder out = new StringBuilder();
+        for (int blocks = 0;
+                blocks < MAX_BLOCKS_A_PIECE && out.length() < MAX_PIECE && budgets.allows(payer);
+                blocks++) {
+            Optional<Batch> batch =
+                    next.height() > head.height() ? Optional.empty() : batch(wanted.kind(), next.height());
+            if (batch.isEmpty()) {
+                break;
             }
+            next = append(wanted, batch.get(), next, out);
         }
-        return Optional.ofNullable(messages);
+        budgets.charge(payer, (runtime.nanoTime() - began) / 1e6 + out.length() / 256_000.0);
+        out.append("id: ").append(next).append("\n\n"); // moves the client's position past what the filter left out
+        return new Piece(out.toString(), next);
     }
 
-    private static long size(List<Message> messages) {
-        return 200
-                + messages.stream()
-                        .mapToLong(message -> 100L + message.json().length())
-                        .sum();
+    /** Appends messages of one block until the piece is full; returns the position after them. */
+    private static ChainPosition append(Wanted wanted, Batch batch, ChainPosition from, StringBuilder out) {
+        from.requireLeadsInto(batch.parent(), batch.hash());
+        for (int index = from.index(); index < batch.messages().size(); index++) {
+            Optional<Message> message = batch.messages().get(index).filter(wanted::matches);
+            if (message.isPresent()) {
+                ChainPosition next = new ChainPosition(from.height(), index + 1, Optional.of(batch.hash()));
+                out.append("id: " + next + "\ndata: " + message.get().json() + "\n\n");
+                if (out.length() >= MAX_PIECE) {
+                    return next;
+                }
+            }
+        }
+        return ChainPosition.after(from.height(), batch.hash());
+    }
+
+    private boolean isFollowedByMore(Piece piece) {
+        return piece.text().length() >= MAX_PIECE
+                || piece.next().height() + MAX_BLOCKS_A_PIECE < ledger.head().height();
+    }
+
+    /** A node can replace its store while the gateway runs. Empties the cache unless the last block follows from its blocks. */
+    private void forgetLostBlocks(BlockRef head) {
+        try {
+            cachedHistory.requireOn(ledger);
+        } catch (HttpProblem lost) {
+            cache.clear();
+            cachedBytes = 0;
+        }
+        cachedHistory = ChainPosition.after(head);
+    }
+
+    /** The messages of a final block; empty while its changes have not been published. */
+    private Optional<Batch> batch(String kind, long height) {
+        Batch cached = cache.get(kind + height);
+        if (cached != null) {
+            return Optional.of(cached);
+        }
+        Optional<Batch> made = kind.equals("rows") ? rows(height) : Optional.of(ofBlock(kind, height));
+        made.ifPresent(batch -> {
+            while (cachedBytes > MAX_CACHED_BYTES) {
+                cachedBytes -= cache.remove(cache.keySet().iterator().next()).bytes();
+            }
+            cache.put(kind + height, batch);
+            cachedBytes += batch.bytes();
+        });
+        return made;
     }
 
     /** In the order of their keys, so that a position means the same on every node. */
-    private Optional<List<Message>> rows(long height) {
+    private Optional<Batch> rows(long height) {
         return ledger.state().changes(height, 1).orElseThrow(() -> pruned(ledger, "rows", height)).stream()
                 .findFirst()
-                .map(block -> block.entries().stream()
-                        .sorted(Comparator.comparing(LedgerState.StateEntry::contract)
-                                .thenComparing(LedgerState.StateEntry::key))
-                        .flatMap(entry -> new DocumentMaker(ledger).row(entry, height).stream())
-                        .map(Message::of)
-                        .toList());
+                .map(block -> new Batch(
+                        block.parent(),
+                        block.block().hash(),
+                        block.entries().stream()
+                                .sorted(Comparator.comparing(LedgerState.StateEntry::contract)
+                                        .thenComparing(LedgerState.StateEntry::key))
+                                .map(entry -> new DocumentMaker(ledger)
+                                        .row(entry, height)
+                                        .map(Message::of))
+                                .toList()));
     }
 
-    private List<Message> ofBlock(String kind, long height) {
+    private Batch ofBlock(String kind, long height) {
         FinalBlock block = ledger.block(height).join().orElseThrow(() -> pruned(ledger, kind, height));
         DocumentMaker maker = new DocumentMaker(ledger);
+        Hash parent = block.block().header().parent();
         if (kind.equals("blocks")) {
-            return List.of(new Message("", "", RecordJson.text(maker.line(block))));
+            Message line = new Message("", "", RecordJson.text(maker.line(block)));
+            return new Batch(parent, block.hash(), List.of(Optional.of(line)));
         }
-        List<Message> messages = new ArrayList<>();
+        List<Optional<Message>> messages = new ArrayList<>();
         for (Receipt receipt : block.receipts()) {
             AccountId sender =
                     block.block().transactions().get(receipt.index()).body().sender();
             receipt.events()
-                    .forEach(event -> messages.add(
-                            Message.of(maker.row(event, height, receipt.transactionId(), block.timestamp(), sender))));
+                    .forEach(event -> messages.add(Optional.of(
+                            Message.of(maker.row(event, height, receipt.transactionId(), block.timestamp(), sender)))));
         }
-        return messages;
+        return new Batch(parent, block.hash(), messages);
     }
 
     /** One stream. The server's thread and the feed's take turns with it. */
@@ -216,7 +297,7 @@ final class EventFeed {
         private final Object payer;
         private final Channel channel;
         private final Supplier<CompletableFuture<Void>> access;
-        private Position next;
+        private ChainPosition next;
         private long heartbeatAt = progressAt;
         private boolean busy;
 
@@ -238,44 +319,12 @@ final class EventFeed {
                 busy = true;
                 CompletableFuture.completedFuture(access)
                         .thenCompose(Supplier::get)
-                        .thenApplyAsync(allowed -> piece(), thread)
+                        .thenApplyAsync(allowed -> piece(wanted, next, payer), thread)
                         .whenCompleteAsync(this::write, channel.eventLoop());
             }
         }
 
-        private String piece() {
-            long began = runtime.nanoTime();
-            StringBuilder out = new StringBuilder();
-            for (int blocks = 0;
-                    blocks < MAX_BLOCKS_A_PIECE && out.length() < MAX_PIECE && budgets.allows(payer);
-                    blocks++) {
-                List<Message> all = messages(wanted.kind(), next.height()).orElse(null);
-                if (all == null) {
-                    break;
-                }
-                while (next.index() < all.size() && out.length() < MAX_PIECE) {
-                    Message one = all.get(next.index());
-                    next = next.next();
-                    if (wanted.contract().map(one.contract()::equals).orElse(true)
-                            && wanted.name().map(one.name()::equals).orElse(true)) {
-                        id(out).append("data: ").append(one.json()).append("\n\n");
-                    }
-                }
-                next = next.index() < all.size() ? next : new Position(next.height() + 1, 0);
-            }
-            budgets.charge(payer, (runtime.nanoTime() - began) / 1e6 + out.length() / 256_000.0);
-            return id(out).append('\n').toString(); // moves the client's position past what the filter left out
-        }
-
-        private StringBuilder id(StringBuilder out) {
-            return out.append("id: ")
-                    .append(next.height())
-                    .append('.')
-                    .append(next.index())
-                    .append('\n');
-        }
-
-        private void write(String piece, Throwable fault) {
+        private void write(Piece piece, Throwable fault) {
             if (fault != null) {
                 String last = "event: problem\ndata: "
                         + RecordJson.text(HttpProblem.of(fault).document()) + "\n\n";
@@ -284,14 +333,13 @@ final class EventFeed {
                         .addListener(ChannelFutureListener.CLOSE);
                 return;
             }
-            channel.writeAndFlush(
-                            new DefaultHttpContent(Unpooled.wrappedBuffer(piece.getBytes(StandardCharsets.UTF_8))))
+            next = piece.next();
+            channel.writeAndFlush(new DefaultHttpContent(
+                            Unpooled.wrappedBuffer(piece.text().getBytes(StandardCharsets.UTF_8))))
                     .addListener(written -> {
                         heartbeatAt = runtime.nanoTime() + HEARTBEAT_NANOS;
                         busy = !written.isSuccess();
-                        if (piece.length() >= MAX_PIECE
-                                || next.height() + MAX_BLOCKS_A_PIECE
-                                        < ledger.head().height()) {
+                        if (isFollowedByMore(piece)) {
                             wake();
                         }
                     });

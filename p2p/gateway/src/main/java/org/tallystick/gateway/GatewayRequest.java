@@ -3,6 +3,7 @@ package org.tallystick.gateway;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +22,8 @@ final class GatewayRequest {
     final String path;
     final HttpHeaders headers;
     final int size;
-    /** The gateway's address that the client used; empty when it used a bare IP address instead. */
-    final Optional<String> audience;
+    /** The gateway's addresses that the client can have used; empty for a probe. */
+    final List<URI> addresses;
 
     final Object address;
     /** Completes with an {@link HttpAnswer} or an {@link EventFeed.Wanted}. */
@@ -41,7 +42,7 @@ final class GatewayRequest {
 
     private byte[] body; // until it is parsed
 
-    GatewayRequest(HttpRequest head, byte[] body, Optional<String> audience, Object address) {
+    GatewayRequest(HttpRequest head, byte[] body, List<URI> addresses, Object address) {
         QueryStringDecoder uri = new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, 64, true);
         this.method = head.method().name().replace("HEAD", "GET");
         this.path = uri.rawPath();
@@ -49,7 +50,7 @@ final class GatewayRequest {
         this.headers = head.headers();
         this.body = body;
         this.size = body.length;
-        this.audience = audience;
+        this.addresses = addresses;
         this.address = address;
         this.payer = address;
     }

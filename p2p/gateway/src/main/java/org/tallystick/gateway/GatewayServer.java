@@ -14,9 +14,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.FastThreadLocalThread;
-import java.net.Inet6Address;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -49,8 +46,8 @@ final class GatewayServer {
     final WorkBudgets budgets;
     final Dispatcher dispatcher;
     final EventFeed feed;
+    final Addresses addresses;
     private final Set<HttpConnection> connections = new LinkedHashSet<>();
-    private final List<URI> addresses;
     private final EventLoop loop;
     private volatile Thread thread;
 
@@ -60,11 +57,11 @@ final class GatewayServer {
         String name = "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
         this.ledger = ledger;
         this.settings = settings;
-        this.addresses = new CopyOnWriteArrayList<>(settings.addresses());
+        this.addresses = new Addresses(settings.addresses(), settings.origins());
         this.runtime = new SystemRuntime(name, (failed, thrown) -> {}, SystemRuntime.CLOCK, Duration.ofSeconds(1));
         this.budgets = new WorkBudgets(settings.limits().workMillis(), runtime::nanoTime);
         this.feed = new EventFeed(ledger, runtime, budgets, settings.limits().connections() / 2);
-        this.dispatcher = new Dispatcher(ledger, settings, runtime, budgets);
+        this.dispatcher = new Dispatcher(ledger, settings, runtime, budgets, feed);
         this.loop = newLoop(body -> {
             thread = new FastThreadLocalThread(body, name + "/io");
             thread.setDaemon(true);
@@ -103,24 +100,13 @@ final class GatewayServer {
                             + settings.local().getPort() + ": " + bound.cause().getMessage(),
                     bound.cause());
         }
-        InetSocketAddress local = (InetSocketAddress) bound.channel().localAddress();
-        if (local.getAddress().isLoopbackAddress()) {
-            String ip = local.getAddress() instanceof Inet6Address
-                    ? "[::1]"
-                    : local.getAddress().getHostAddress();
-            for (String host : List.of(ip, "localhost")) {
-                addresses.add(HttpGateway.origin(URI.create(
-                        (settings.tls().isPresent() ? "https://" : "http://") + host + ":" + local.getPort())));
-            }
-        }
+        addresses.listening(
+                (InetSocketAddress) bound.channel().localAddress(),
+                settings.tls().isPresent());
         loop.scheduleWithFixedDelay(
                 () -> List.copyOf(connections).forEach(HttpConnection::tick), 100, 100, TimeUnit.MILLISECONDS);
-        LOG.info("the gateway is at {}", addresses.get(0));
+        LOG.info("the gateway is at {}", addresses.first());
         return this;
-    }
-
-    List<URI> addresses() {
-        return addresses;
     }
 
     private void accept(Channel channel) {

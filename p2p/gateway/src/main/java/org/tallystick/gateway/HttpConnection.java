@@ -19,15 +19,12 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.util.NetUtil;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +68,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private long bytes;
 
     private HttpRequest head;
+    private List<URI> addresses;
     private ByteArrayOutputStream body;
     private GatewayRequest request;
     private EventFeed.Follower follower;
@@ -154,6 +152,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void begin(HttpRequest begun) {
         head = begun;
+        addresses = server.addresses.admit(head);
         address = networkOf(
                 server.settings.proxies().clientOf(peer, head.headers().getAll(TrustedProxies.HEADER)));
         chunks = 0;
@@ -203,36 +202,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void dispatch() {
-        String host = head.headers().get("host", "").toLowerCase(Locale.ROOT);
-        Optional<String> audience = server.addresses().stream()
-                .filter(own -> own.getRawAuthority().equals(host))
-                .map(URI::toString)
-                .findFirst();
-        if (audience.isEmpty() && !isProbe(host)) {
-            throw new HttpProblem(
-                    421, "FOREIGN_HOST", "the Host is not one of the addresses that this gateway was given");
-        }
-        String origin = head.headers().get("origin");
-        boolean foreign = origin == null
-                ? head.headers().get("sec-fetch-site", "").endsWith("-site")
-                        && !List.of("/", Route.APP).contains(head.uri()) // an image or script
-                : !origin.equals(audience.orElse(null))
-                        && !server.settings.origins().contains(origin);
-        if (foreign) {
-            throw new HttpProblem(403, "FOREIGN_ORIGIN", "pages of other sites may not call this gateway");
-        }
-        request = new GatewayRequest(head, body.toByteArray(), audience, address);
+        request = new GatewayRequest(head, body.toByteArray(), addresses, address);
         body = null;
         enter(Stage.WORKING);
         request.answer.whenCompleteAsync(this::answered, channel.eventLoop());
         server.dispatcher.dispatch(request);
-    }
-
-    /** Probes and Prometheus use the IP address, which DNS rebinding cannot. */
-    private boolean isProbe(String host) {
-        String ip = host.replaceFirst(":[0-9]+$", "");
-        return head.uri().matches("/metrics|/health/(live|ready)")
-                && (NetUtil.isValidIpV4Address(ip) || NetUtil.isValidIpV6Address(ip));
     }
 
     private void answered(Object answer, Throwable fault) {
@@ -264,7 +238,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         HttpResponse response =
                 headers(new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK), "text/event-stream");
-        HttpUtil.setTransferEncodingChunked(response, true);
+        boolean chunked = !head.protocolVersion().equals(HttpVersion.HTTP_1_0); // as nginx speaks by default
+        HttpUtil.setTransferEncodingChunked(response, chunked);
+        HttpUtil.setKeepAlive(response, false);
+        response.headers().set("x-accel-buffering", "no").set("cache-control", "no-store, no-transform");
         channel.writeAndFlush(response);
         enter(Stage.STREAMING);
         follower.wake();
@@ -306,6 +283,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 Unpooled.wrappedBuffer(answer.body().toArray()));
         HttpUtil.setContentLength(response, answer.body().size());
         HttpUtil.setKeepAlive(response, goesOn);
+        if (goesOn) { // for HTTP/1.0, and so that a pool drops the connection before this side does
+            long idleSeconds =
+                    server.settings.limits().timeout().multipliedBy(2).toSeconds();
+            response.headers().set("connection", "keep-alive").set("keep-alive", "timeout=" + idleSeconds);
+        }
         if (answer.gzipped()) {
             response.headers().set("content-encoding", "gzip");
         } else if (answer.status() == 401) {
@@ -324,12 +306,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (!type.endsWith("json")) {
             response.headers().set("content-security-policy", POLICY);
         }
-        String origin = head == null ? "" : head.headers().get("origin", "");
-        if (server.settings.origins().contains(origin)) {
-            response.headers()
-                    .set("access-control-allow-origin", origin)
-                    .set("access-control-allow-headers", "authorization, content-type, last-event-id")
-                    .set("access-control-max-age", "600");
+        if (head != null) {
+            server.addresses.complete(head, response);
         }
         return response;
     }

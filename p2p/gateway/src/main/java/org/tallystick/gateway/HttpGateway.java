@@ -9,7 +9,6 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -81,14 +80,22 @@ public final class HttpGateway implements LedgerService {
         }
     }
 
-    /** Adds an address under which clients reach the gateway, such as {@code https://ledger.example.org}; others are rejected. */
+    /**
+     * Adds an address under which clients reach the gateway, such as {@code https://ledger.example.org}, or with a path prefix
+     * {@code https://example.org/ledger}. Requests for other hosts are rejected. A proxy may remove the prefix or leave it.
+     *
+     * @throws IllegalArgumentException when it has a query or a user, or a prefix that is a path of the gateway, such as {@code /v1}
+     */
     public HttpGateway address(URI value) {
-        return configure(() -> addresses.add(origin(value)));
+        return configure(() -> addresses.add(Addresses.normalize(value)));
     }
 
     /** Lets the pages of another site call the gateway (CORS). */
     public HttpGateway allowOrigin(URI site) {
-        return configure(() -> origins.add(origin(site).toString()));
+        if (!Addresses.normalize(site).getPath().isEmpty()) {
+            throw new IllegalArgumentException("an origin is https://HOST[:PORT] without a path, not " + site);
+        }
+        return configure(() -> origins.add(Addresses.origin(site)));
     }
 
     /**
@@ -140,24 +147,12 @@ public final class HttpGateway implements LedgerService {
         return this;
     }
 
-    /** The form that browsers send (RFC 6454). */
-    static URI origin(URI address) {
-        if (address.getHost() == null || !address.toString().matches("https?://[^/?#@]+/?")) {
-            throw new IllegalArgumentException(
-                    "an address is https://HOST or https://HOST:PORT without a path, not " + address);
-        }
-        boolean usual = address.getPort() < 0
-                || address.getPort() == (address.getScheme().equals("https") ? 443 : 80);
-        return URI.create(address.getScheme() + "://" + address.getHost().toLowerCase(Locale.ROOT)
-                + (usual ? "" : ":" + address.getPort()));
-    }
-
     /** The address of the page, once the node is open. */
     public URI uri() {
         if (server == null) {
             throw new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service");
         }
-        return server.addresses().get(0);
+        return server.addresses.first();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.tallystick.codec.JsonText.object;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -31,15 +32,21 @@ import org.tallystick.schema.ValueJson;
 final class OpenApi {
     private static final String JSON = "application/json";
     private static final Map<String, String> HELP = Map.of(
-            "where", "FIELD:COMPARISON:VALUE, such as value.amount:ge:100; comparisons are eq, ne, lt, le, gt, ge",
-            "order", "A field, with - before it for the reverse order; - alone reverses the order of keys or events",
-            "after", "The member next of the page before",
-            "from", "A height, or the id of the last message that was handled; default: the next block");
+            "where",
+            "FIELD:COMPARISON:VALUE, such as value.amount:ge:100; comparisons are eq, ne, lt, le, gt, ge",
+            "order",
+            "A field, with - before it for the reverse order; - alone reverses the order of keys or events",
+            "after",
+            "The member next of the page before",
+            "from",
+            "A height, or the id of the last message that was handled; default: the next block",
+            "wait",
+            "false for an answer that ends after the messages that there are now; default: true");
 
     private final Map<String, Object> schemas = new TreeMap<>();
     private final Map<String, Map<String, Object>> paths = new TreeMap<>();
 
-    Map<String, Object> describe(List<Route> routes, Ledger ledger, String address) {
+    Map<String, Object> describe(List<Route> routes, Ledger ledger, URI address) {
         schema(RowDocument.class); // of the streams
         for (Route route : routes) {
             if (route.path().contains("{name}")) {
@@ -66,7 +73,7 @@ final class OpenApi {
                 "info",
                 object("title", "Tallystick: " + ledger.genesis().network(), "version", "1"),
                 "servers",
-                List.of(object("url", address)),
+                List.of(object("url", address.toString().replaceFirst("/$", ""))),
                 "paths",
                 paths,
                 "components",

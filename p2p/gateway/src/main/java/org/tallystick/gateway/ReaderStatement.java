@@ -37,7 +37,7 @@ public record ReaderStatement(AccountId account, Instant until, List<Transaction
     /** Signs a statement for the gateway at an address such as {@code https://ledger.example.org}. */
     public static ReaderStatement sign(Hash chainId, URI gateway, AccountId account, Instant until, Signer... signers) {
         byte[] message = new ReaderStatement(account, until, List.of())
-                .message(chainId, HttpGateway.origin(gateway).toString());
+                .message(chainId, Addresses.origin(Addresses.normalize(gateway)));
         return new ReaderStatement(
                 account,
                 until,

@@ -82,7 +82,7 @@ final class Readers {
     }
 
     private synchronized CompletableFuture<Known> decide(String header, GatewayRequest request) {
-        List<?> key = List.of(header, request.audience, request.scope);
+        List<?> key = List.of(header, request.addresses, request.scope);
         Decision last = decisions.get(key);
         if (last == null || nanoTime.getAsLong() - last.at() > TimeUnit.SECONDS.toNanos(1)) {
             if (last == null || !last.wasEntitled()) {
@@ -108,14 +108,13 @@ final class Readers {
                 !statement.until().isAfter(now.plus(ReaderStatement.MAX_VALIDITY)),
                 "VALID_TOO_LONG",
                 "a statement ends within 10 minutes; the time here is " + now);
-        byte[] message = statement.message(ledger.chainId(), request.audience.orElse(""));
+        List<String> audiences =
+                request.addresses.stream().map(Addresses::origin).distinct().toList();
         require(
-                request.audience.isPresent()
-                        && statement.signatures().stream()
-                                .allMatch(one -> verifier.verify(one.key(), message, one.signature())),
+                audiences.stream().anyMatch(audience -> isSignedFor(statement, audience)),
                 "BAD_SIGNATURE",
                 "the statement is not signed for this ledger and "
-                        + request.audience.orElse("an address of this gateway"));
+                        + (audiences.isEmpty() ? "an address of this gateway" : String.join(" or ", audiences)));
         AccountId account = statement.account();
         Set<PublicKey> keys =
                 statement.signatures().stream().map(TransactionSignature::key).collect(Collectors.toSet());
@@ -131,6 +130,11 @@ final class Readers {
                                 .join()
                                 .flatMap(status -> status.governance().find(account))
                                 .isPresent());
+    }
+
+    private boolean isSignedFor(ReaderStatement statement, String audience) {
+        byte[] message = statement.message(ledger.chainId(), audience);
+        return statement.signatures().stream().allMatch(one -> verifier.verify(one.key(), message, one.signature()));
     }
 
     private boolean hasRole(AccountId account, String scope, Instant now) {

@@ -73,7 +73,8 @@ record Route(
 
     /** Gives a request its parameters and its scope. */
     void bind(GatewayRequest request, String[] parts) {
-        if (!query.containsAll(request.parameters.keySet())) {
+        boolean probe = scope.equals(PUBLIC); // monitors add parameters to get past caches
+        if (!probe && !query.containsAll(request.parameters.keySet())) {
             throw new IllegalArgumentException("the parameters of " + id + " are " + query);
         }
         for (int i = 0; i < parts.length; i++) {

@@ -1,0 +1,144 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.projection.Town.MUNICIPALITY;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.projection.Town;
+
+/** Requests in the forms that proxies, load balancers and browsers give them. */
+class GatewayProxyTest extends GatewayFixture {
+    private int port;
+
+    private void openAs(String address) throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        gateway = HttpGateway.listen("127.0.0.1", port)
+                .limits(GENEROUS)
+                .address(URI.create(address))
+                .allowOrigin(URI.create("https://friend.example"))
+                .publicScope("client");
+        open();
+    }
+
+    /** The first lines of the answer to a request: its head, and lines of the body. */
+    private List<String> ask(int bodyLines, String... request) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream()
+                    .write((String.join("\r\n", request) + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            List<String> head = in.lines().takeWhile(line -> !line.isEmpty()).toList();
+            return Stream.concat(head.stream(), in.lines().limit(bodyLines)).toList();
+        }
+    }
+
+    private String statusOf(String... request) throws IOException {
+        return ask(0, request).get(0).split(" ")[1];
+    }
+
+    private String signedIn() {
+        return "Authorization: Bearer " + token;
+    }
+
+    @Test
+    void aReaderSignsInWhateverTheProxyMakesOfHostAndPrefix() throws IOException {
+        openAs("https://Example.org:8443/ledger");
+        assertThat(gateway.uri()).hasToString("https://example.org:8443/ledger/");
+        for (String host : List.of("example.org:8443", "EXAMPLE.org", "127.0.0.1:" + port)) {
+            for (String target : List.of("/v1/status", "/ledger/v1/status", "http://" + host + "/ledger/v1/status")) {
+                String line = "GET " + target + " HTTP/1.0";
+                assertThat(statusOf(line, "Host: " + host, "Origin: https://example.org:8443", signedIn()))
+                        .as("%s at %s", target, host)
+                        .isEqualTo("200");
+            }
+        }
+        assertThat(ask(0, "GET /ledger HTTP/1.1", "Host: example.org")).contains("location: ledger/");
+        assertThat(ask(0, "GET /ledger/app?x HTTP/1.1", "Host: example.org")).contains("location: app/");
+        assertThat(statusOf("GET /ledgers/v1/genesis HTTP/1.1", "Host: example.org"))
+                .isEqualTo("404");
+        assertThat(ask(1, "GET /v1/openapi.json HTTP/1.0", "Host: example.org").toString())
+                .contains("\"url\":\"https://example.org:8443/ledger\"");
+    }
+
+    @Test
+    void noHeaderMakesAForeignHostOrALoopbackStatementCount() throws IOException {
+        openAs("https://example.org");
+        String line = "GET /v1/status HTTP/1.1";
+        assertThat(statusOf(line, "Host: example.org:443", signedIn())).isEqualTo("200");
+        assertThat(statusOf(line, "Host: example.org:444", signedIn())).isEqualTo("421");
+        assertThat(statusOf(line, "Host: evil.example", "X-Forwarded-Host: example.org", signedIn()))
+                .isEqualTo("421");
+        token = statement(URI.create("http://127.0.0.1:" + port), Town.id(MUNICIPALITY), 300, MUNICIPALITY);
+        assertThat(statusOf(line, "Host: example.org", signedIn())).isEqualTo("401");
+        assertThat(statusOf(line, "Host: 127.0.0.1:" + port, signedIn())).isEqualTo("200");
+    }
+
+    @Test
+    void aStreamOverHttp10HasNoChunksAndForbidsBuffering() throws IOException {
+        openAs("https://example.org");
+        List<String> answer = ask(1, "GET /v1/streams/blocks HTTP/1.0", "Host: example.org", signedIn());
+        assertThat(answer)
+                .contains("x-accel-buffering: no", "cache-control: no-store, no-transform")
+                .noneMatch(line -> line.contains("chunked"))
+                .endsWith("id: " + ChainPosition.after(ledger.head()));
+        assertThat(ask(0, "GET /health/live HTTP/1.0", "Connection: keep-alive"))
+                .contains("connection: keep-alive", "keep-alive: timeout=40");
+    }
+
+    @Test
+    void probesNeedNoNameAndLearnOnlyHealth() throws IOException {
+        openAs("https://example.org");
+        for (String method : List.of("GET", "HEAD", "OPTIONS")) {
+            assertThat(statusOf(method + " /health/ready HTTP/1.0")).isEqualTo("200");
+            for (String host : List.of("10.0.0.7", "10.0.0.7:80", "[fd00::7]:8443", "localhost")) {
+                assertThat(statusOf(method + " /health/ready?probe=1 HTTP/1.1", "Host: " + host))
+                        .as("%s at %s", method, host)
+                        .isEqualTo("200");
+            }
+        }
+        assertThat(statusOf("OPTIONS * HTTP/1.0")).isEqualTo("200");
+        assertThat(statusOf("OPTIONS / HTTP/1.0")).isEqualTo("200");
+        assertThat(statusOf("GET /v1/genesis HTTP/1.0")).isEqualTo("421");
+    }
+
+    @Test
+    void preflightsLinksAndAProxysPasswordPass() throws IOException {
+        openAs("https://example.org");
+        String host = "Host: example.org";
+        String wanted = "Access-Control-Request-Headers: authorization,traceparent,x-requested-with";
+        assertThat(ask(0, "OPTIONS /v1/transactions HTTP/1.1", host, "Origin: https://friend.example", wanted))
+                .contains("access-control-allow-headers: authorization,traceparent,x-requested-with");
+        assertThat(ask(0, "OPTIONS /v1/transactions HTTP/1.1", host, "Origin: https://evil.example", wanted))
+                .noneMatch(line -> line.startsWith("access-control"));
+        assertThat(ask(0, "GET /v1/status HTTP/1.1", host, "Origin: https://friend.example"))
+                .contains("HTTP/1.1 401 Unauthorized", "access-control-allow-origin: https://friend.example");
+        assertThat(statusOf("GET /?from=mail HTTP/1.1", host, "Sec-Fetch-Site: cross-site"))
+                .isEqualTo("200");
+        assertThat(statusOf("GET /v1/genesis HTTP/1.1", host, "Authorization: Basic YTpi"))
+                .isEqualTo("200");
+    }
+
+    @Test
+    void anAddressThatCannotWorkIsRefused() {
+        for (String address :
+                List.of("https://a.example/v1", "https://a.example/x/../y", "https://a.example/?x", "a")) {
+            assertThatThrownBy(() -> gateway.address(URI.create(address))).isInstanceOf(IllegalArgumentException.class);
+        }
+        assertThatThrownBy(() -> gateway.allowOrigin(URI.create("https://a.example/shop")))
+                .hasMessageContaining("without a path");
+    }
+}
