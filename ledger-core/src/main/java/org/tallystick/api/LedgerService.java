@@ -22,6 +22,14 @@ public interface LedgerService extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * The service's own figures, which become part of {@link Metrics#series()}; those of a family stand together. Called on any
+     * thread, also before {@link #start}: it must not block, throw, or ask for the node's metrics.
+     */
+    default List<Metrics.Series> metrics() {
+        return List.of();
+    }
+
     /** Stops the service while the node still answers; returns when its threads and ports are released. Idempotent. */
     @Override
     void close();

@@ -22,6 +22,7 @@ import java.util.function.ToLongFunction;
  * @param execution of each block, built or checked
  * @param sync of each commit of final blocks to the disk
  * @param storeBytes on the disk; 0 while the store is unavailable
+ * @param services the {@linkplain LedgerService#metrics() figures} of its services, such as the gateway
  * @param projection what the projection lacks, if the node has one
  * @param attachments what the node holds, if it has a store for them
  */
@@ -39,6 +40,7 @@ public record Metrics(
         Durations execution,
         Durations sync,
         long storeBytes,
+        List<Series> services,
         Optional<Projection.Lag> projection,
         Optional<LedgerAttachments.AttachmentUsage> attachments) {
 
@@ -128,6 +130,7 @@ public record Metrics(
             all.add(one(
                     "projection_skipped_blocks", "Pruned blocks whose events the database lacks", lag.skippedBlocks()));
         });
+        all.addAll(services);
         return all;
     }
 

@@ -331,7 +331,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public Metrics metrics() {
-        return owner.meters().read(node(), this);
+        return owner.meters().read(node(), this, owner.serviceMetrics());
     }
 
     @Override

@@ -70,7 +70,7 @@ final class NodeMeters {
                 .forEach(index -> signed.merge(validators.get(index).key(), 1L, Long::sum));
     }
 
-    Metrics read(NodeParts node, Ledger ledger) {
+    Metrics read(NodeParts node, Ledger ledger, List<Metrics.Series> services) {
         Health health = ledger.health();
         BlockState head = node.chain().head();
         ValidatorSet validators = head.outlook().config().validators();
@@ -103,6 +103,7 @@ final class NodeMeters {
                 execution.read(),
                 sync.read(),
                 size(node.store()),
+                services,
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
     }

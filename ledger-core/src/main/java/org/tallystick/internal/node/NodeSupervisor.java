@@ -17,6 +17,7 @@ import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerService;
+import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
@@ -141,6 +142,10 @@ public final class NodeSupervisor {
 
     <S> Optional<S> service(Class<S> type) {
         return services.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    List<Metrics.Series> serviceMetrics() {
+        return services.stream().flatMap(service -> service.metrics().stream()).toList();
     }
 
     NodeMeters meters() {
