@@ -11,13 +11,16 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.testkit.CanonicalForm;
 import org.tallystick.testkit.Generators;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 /** Every encoding is canonical: it round-trips, and nothing else that a decoder accepts is another form of a value. */
 class CanonicalFormsTest {
     private static final ContractRecords TOKEN = new TokenContract().records();
-    private static final int SEEDS = 12;
+    private static final int SEEDS = RunLength.of(2, 12);
 
     @TestFactory
+    @LongRun
     Stream<DynamicTest> everyEncodingIsCanonical() {
         return Stream.of(
                 test("header", new CanonicalForm<>(HeaderCodec::encode, HeaderCodec::decode), Generators::header),

@@ -26,6 +26,8 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.CanonicalForm;
 import org.tallystick.testkit.Generators;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 class GenesisJsonTest {
     private static final String KEY_1 = "ed25519:" + "1".repeat(64);
@@ -192,10 +194,11 @@ class GenesisJsonTest {
     }
 
     @Test
+    @LongRun
     void noChangeOfATextMakesItFailOtherwiseThanByRefusal() {
         Generators make = new Generators(8);
         Bytes text = Bytes.utf8(GOOD);
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < RunLength.of(2_000, 20_000); i++) {
             byte[] changed = CanonicalForm.mutate(text, make.random()).toArray();
             try {
                 Genesis genesis = GenesisJson.parse(changed);

@@ -13,13 +13,15 @@ import org.tallystick.crypto.ReferenceEd25519.Point;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 /**
  * Random signatures and mutations of them, put to every path alone and in batches. A quick number of them here; {@code
  * -Dtallystick.signatures=1000000} puts a million.
  */
 class Ed25519AgreementTest {
-    private static final int COUNT = Integer.getInteger("tallystick.signatures", 3_000);
+    private static final int COUNT = Integer.getInteger("tallystick.signatures", RunLength.of(600, 3_000));
     private static final long SEED = Long.getLong("tallystick.seed", 41L);
     private static final int OLD_KEYS = 40;
     private static final int LARGEST_BATCH = 80;
@@ -33,6 +35,7 @@ class Ed25519AgreementTest {
     private final List<PrivateKey> oldKeys = new ArrayList<>();
 
     @Test
+    @LongRun
     void allPathsAgreeOnRandomAndMutatedSignatures() {
         for (int i = 0; i < OLD_KEYS; i++) {
             oldKeys.add(newKey());

@@ -12,16 +12,19 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 /** Every value has one encoding, whatever the schema. */
 class ValueCodecTest {
     /** For more: {@code -Dtallystick.encodings=2000000}. */
-    private static final int ENCODINGS = Integer.getInteger("tallystick.encodings", 60_000);
+    private static final int ENCODINGS = Integer.getInteger("tallystick.encodings", RunLength.of(8_000, 60_000));
 
     private static final int PER_SCHEMA = 200;
 
     @Test
     @SuppressWarnings("unchecked")
+    @LongRun
     void whatIsReadIsWrittenAsTheSameBytesAndNothingElseIsThrown() {
         int read = 0;
         for (int seed = 0; seed < ENCODINGS / PER_SCHEMA; seed++) {

@@ -4,8 +4,13 @@ package org.tallystick.testkit;
 public final class RunLength {
     private RunLength() {}
 
+    /** Whether tests run at their full length. */
+    public static boolean isFull() {
+        return "full".equals(System.getProperty("tallystick.runs"));
+    }
+
     /** The number of rounds, seeds or samples for this run. */
     public static int of(int shortForm, int fullForm) {
-        return "full".equals(System.getProperty("tallystick.runs")) ? fullForm : shortForm;
+        return isFull() ? fullForm : shortForm;
     }
 }

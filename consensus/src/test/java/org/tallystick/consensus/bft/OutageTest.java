@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCrypto;
@@ -22,21 +24,26 @@ class OutageTest {
     private static final Parameters PARAMETERS = Parameters.DEFAULT.toBuilder()
             .maxTransactionLifetime(Duration.ofDays(30))
             .build();
+    /** A day, or in the short form an hour. */
+    private static final long LONGEST = RunLength.of(3_600, 86_400) * SECOND;
+
     private static final long CAP = PARAMETERS.maxViewTimeoutMs() * 1_000_000L;
 
     /** For connections to come back: 1.5 s until one is dialled again, 2 s until everything is sent again, and delays. */
     private static final long NETWORK = 4 * SECOND;
 
     @Test
+    @LongRun
     void theFirstBlockComesSoonAfterAnOutageOfAnyLength() {
-        for (long outage : new long[] {5 * SECOND, 60 * SECOND, 86_400 * SECOND}) {
+        for (long outage : new long[] {5 * SECOND, 60 * SECOND, LONGEST}) {
             assertThat(recovery(outage, 0)).as("after %d s", outage / SECOND).isLessThanOrEqualTo(CAP + NETWORK);
         }
     }
 
     @Test
+    @LongRun
     void deadLeadersCostAtMostATimeoutEach() {
-        for (long outage : new long[] {5 * SECOND, 86_400 * SECOND}) {
+        for (long outage : new long[] {5 * SECOND, LONGEST}) {
             assertThat(recovery(outage, 2)).as("after %d s", outage / SECOND).isLessThanOrEqualTo(3 * CAP + NETWORK);
         }
     }

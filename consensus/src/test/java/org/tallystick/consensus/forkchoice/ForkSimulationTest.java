@@ -10,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCrypto;
@@ -19,7 +21,7 @@ import org.tallystick.testkit.sim.SimRun;
 /** Whole clusters of the engines that choose among forks, under all faults that each says it bears. */
 @Timeout(600)
 class ForkSimulationTest {
-    private static final int RUNS = Integer.getInteger("sim.runs", 25);
+    private static final int RUNS = Integer.getInteger("sim.runs", RunLength.of(3, 25));
 
     static Stream<SimEngine> engines() {
         return Stream.of(new PoaSimEngine(), new PowSimEngine());
@@ -31,6 +33,7 @@ class ForkSimulationTest {
 
     @ParameterizedTest
     @MethodSource("engines")
+    @LongRun
     void faultsWithinWhatTheEngineAssumesBreakNothing(SimEngine engine) {
         for (long seed = 1; seed <= RUNS; seed++) {
             SimRun.Result result = play(seed, engine);

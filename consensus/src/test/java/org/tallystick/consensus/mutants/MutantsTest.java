@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 /** That the simulator's checks can fail. All seeded bugs are looked for by {@link MutantHunt}; here a few, in seconds. */
 class MutantsTest {
@@ -28,8 +30,9 @@ class MutantsTest {
     }
 
     @Test
+    @LongRun
     void explorationFindsSeededBugs() throws Exception {
-        for (String name : QUICK) {
+        for (String name : QUICK.subList(0, RunLength.of(1, QUICK.size()))) {
             Mutant mutant = MutantHunt.all().stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst()

@@ -14,15 +14,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.Generators;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.TokenCalls;
 
 /** Under any calls, the token contract agrees with a model of unbounded numbers, and its balances add up. */
 class TokenInvariantsTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = RunLength.of(5, 40);
     private static final int CALLS = 300;
     private static final List<String> SYMBOLS = List.of("EUR", "HOURS");
 
     @Test
+    @LongRun
     void balancesAddUpToTheSupplyAndAreNeverNegative() throws ContractRevert {
         for (long seed = 0; seed < SEEDS; seed++) {
             new Run(seed).run();

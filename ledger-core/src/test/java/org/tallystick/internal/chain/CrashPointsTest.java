@@ -15,6 +15,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 import org.tallystick.testkit.store.StorageFaults;
@@ -62,9 +64,10 @@ class CrashPointsTest {
     }
 
     @Test
+    @LongRun
     void everyCommitMayFailOrBeTheLastBeforeACrash() {
         runOnce();
-        for (int point = 0; point < before.size() - 1; point++) {
+        for (int point = 0; point < before.size() - 1; point += RunLength.of(7, 1)) {
             for (StorageFaults.Commit fate : StorageFaults.Commit.values()) {
                 crashAt(before.get(point).copy(), fate);
             }

@@ -23,6 +23,8 @@ import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -107,10 +109,11 @@ class StateHistoryTest {
     }
 
     @Test
+    @LongRun
     void retentionRemovesWhatIsTooOldLittleByLittleAndWithinBounds() {
         Random random = new Random(2);
         long most = 0;
-        for (long height = 0; height < 2_000; height += 50 + random.nextInt(150)) {
+        for (long height = 0; height < RunLength.of(800, 2_000); height += 50 + random.nextInt(150)) {
             open(LEAST);
             grow(height, random);
             long head = chain.head().height();

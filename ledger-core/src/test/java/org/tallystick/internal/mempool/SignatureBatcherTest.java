@@ -28,6 +28,8 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 /** What waits is checked together, and nothing twice. */
 class SignatureBatcherTest {
@@ -138,12 +140,14 @@ class SignatureBatcherTest {
 
     /** Adds each while the thread that took the one before is about to leave, sooner or later. */
     @Test
+    @LongRun
     void nothingIsLeftWaitingByAThreadThatLeaves() throws Exception {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
             SignatureBatcher one = new SignatureBatcher(thread, 1, checks);
             Lingering entry = new Lingering();
-            for (int i = 1; i <= 1_000_000; i++) {
+            int rounds = RunLength.of(20_000, 1_000_000);
+            for (int i = 1; i <= rounds; i++) {
                 one.addOwn(entry);
                 long spins = 0;
                 while (entry.closed < i) {

@@ -28,7 +28,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
@@ -91,13 +93,14 @@ class BackupTest {
     }
 
     @Test
+    @LongRun
     void noDamageIsOverlooked() throws Exception {
         byte[] whole;
         try (Ledger ledger = solo.open()) {
             last(issue(ledger, 5));
             whole = Files.readAllBytes(backup(ledger, "whole"));
         }
-        for (int at = 0; at < whole.length; at += 1 + whole.length / 200) {
+        for (int at = 0; at < whole.length; at += 1 + whole.length / RunLength.of(40, 200)) {
             byte[] changed = whole.clone();
             changed[at] ^= 1;
             assertRefused(Files.write(directory.resolve("changed"), changed));

@@ -25,6 +25,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 class BucketTrieTest {
@@ -109,8 +111,9 @@ class BucketTrieTest {
     }
 
     @Test
+    @LongRun
     void rootsAndProofsAreThoseOfThePlainTrieWhateverIsStoredReopenedGivenUpOrDropped() {
-        for (long seed = 0; seed < 40; seed++) {
+        for (long seed = 0; seed < RunLength.of(8, 40); seed++) {
             close();
             medium.wipe();
             store = medium.open(CHAIN, 1);

@@ -21,6 +21,8 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.store.ChainWorkload;
 
 /**
@@ -29,7 +31,7 @@ import org.tallystick.testkit.store.ChainWorkload;
  * rounds with {@code -Dtallystick.damages=1000}.
  */
 class DamagedFilesTest {
-    private static final int ROUNDS = Integer.getInteger("tallystick.damages", 24);
+    private static final int ROUNDS = Integer.getInteger("tallystick.damages", RunLength.of(6, 24));
     private static final Genesis GENESIS = ChainWorkload.genesis();
 
     @TempDir
@@ -114,6 +116,7 @@ class DamagedFilesTest {
     }
 
     @Test
+    @LongRun
     void a_log_that_ends_anywhere_gives_a_beginning_of_the_chain() throws IOException {
         Path log = files(".log").get(files(".log").size() - 1);
         byte[] whole = Files.readAllBytes(log);
@@ -139,6 +142,7 @@ class DamagedFilesTest {
     }
 
     @Test
+    @LongRun
     void a_flipped_bit_is_harmless_or_refused_or_named() throws IOException {
         List<Path> all = new ArrayList<>(files(".sst"));
         all.addAll(files(".log"));

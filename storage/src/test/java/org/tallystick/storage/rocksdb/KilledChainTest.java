@@ -13,6 +13,8 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.store.ChainWorkload;
 
 /**
@@ -20,12 +22,13 @@ import org.tallystick.testkit.store.ChainWorkload;
  * nothing that was acknowledged be missing. More rounds with {@code -Dtallystick.kills=200}.
  */
 class KilledChainTest {
-    private static final int ROUNDS = Integer.getInteger("tallystick.kills", 3);
+    private static final int ROUNDS = Integer.getInteger("tallystick.kills", RunLength.of(1, 3));
 
     @TempDir
     Path directory;
 
     @Test
+    @LongRun
     void a_killed_process_leaves_a_chain_and_a_state_that_fit() throws Exception {
         Genesis genesis = ChainWorkload.genesis();
         Random random = new Random(31);

@@ -15,18 +15,21 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 /**
  * A process that writes is killed at random moments, again and again over the same directory: what it has acknowledged
  * must be there, and every batch as a whole or not at all. More rounds with {@code -Dtallystick.kills=200}.
  */
 class RocksDbKillTest {
-    private static final int ROUNDS = Integer.getInteger("tallystick.kills", 4);
+    private static final int ROUNDS = Integer.getInteger("tallystick.kills", RunLength.of(2, 4));
 
     @TempDir
     Path directory;
 
     @Test
+    @LongRun
     void a_killed_process_loses_nothing_that_it_acknowledged() throws Exception {
         Random random = new Random(21);
         Durable known = new Durable(-1, -1);

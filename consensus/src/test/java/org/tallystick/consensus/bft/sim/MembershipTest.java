@@ -19,6 +19,8 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.model.Parameters;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimGovernors;
@@ -285,8 +287,9 @@ class MembershipTest {
     }
 
     @Test
+    @LongRun
     void changesGoThroughWhileNodesCrashAndLinksBreak() {
-        for (long seed = 1; seed <= Integer.getInteger("sim.membership", 6); seed++) {
+        for (long seed = 1; seed <= Integer.getInteger("sim.membership", RunLength.of(1, 6)); seed++) {
             open(4, 2, 100 + seed);
             SplittableRandom chance = new SplittableRandom(seed);
             governors.decide(add(4));

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimCluster;
@@ -118,9 +120,10 @@ class SimulationTest {
                     + ";crash-loop@39+16945892~1010460:7#8184878020507295885"
                     + ";full-disk@46+5907232~76754773:3#6306190169845871718";
 
-    private static final int RUNS = Integer.getInteger("sim.runs", 60);
+    private static final int RUNS = Integer.getInteger("sim.runs", RunLength.of(6, 60));
 
     @Test
+    @LongRun
     void randomFaultsBreakNothingAndAreOvercome() {
         for (long seed = 1; seed <= RUNS; seed++) {
             SimRun.Result result = SimRuns.play(seed);
@@ -184,20 +187,24 @@ class SimulationTest {
     }
 
     @Test
+    @LongRun
     void oneSeedGivesOneHistory() {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= RunLength.of(1, 5); seed++) {
             assertThat(SimRuns.play(seed)).isEqualTo(SimRuns.play(seed));
         }
         assertThat(SimRuns.play(1).trace()).isNotEqualTo(SimRuns.play(2).trace());
     }
 
-    /** Another JDK as well, where the machine has one. */
+    /** At full length with all engines, and with another JDK as well where the machine has one. */
     @Test
+    @LongRun
     void anotherProcessInAnotherCountrySeesTheSameHistory() throws Exception {
-        for (Path java : javaPrograms()) {
-            compareHistories(java, new BftSimEngine(), 5);
-            compareHistories(java, new PoaSimEngine(), 2);
-            compareHistories(java, new PowSimEngine(), 2);
+        for (Path java : javaPrograms().stream().limit(RunLength.of(1, 2)).toList()) {
+            compareHistories(java, new BftSimEngine(), RunLength.of(1, 5));
+            if (RunLength.isFull()) {
+                compareHistories(java, new PoaSimEngine(), 2);
+                compareHistories(java, new PowSimEngine(), 2);
+            }
         }
     }
 
@@ -259,9 +266,10 @@ class SimulationTest {
     }
 
     @Test
+    @LongRun
     void tooManyTraitorsMayForkTheLedgerAndAreNamedThenAndNobodyElse() {
         int forks = 0;
-        for (long seed = 1; seed <= Integer.getInteger("sim.beyond", 40); seed++) {
+        for (long seed = 1; seed <= Integer.getInteger("sim.beyond", RunLength.of(15, 40)); seed++) {
             BftSimEngine engine = new BftSimEngine();
             Scenario scenario = Scenario.beyond(seed, engine);
             SimRun.Blame blame = SimRun.blame(scenario, SimCrypto.MOCK, SimRuns.nodes(), engine);
