@@ -37,3 +37,27 @@ jobs:
           name: test-reports-jdk${{ matrix.java }}
           path: '**/target/surefire-reports'
           retention-days: 7
+
+  acceptance:
+    name: Acceptance tier
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - name: Test with real clusters, programs and a browser
+        run: .ci/acceptance
+      - name: Keep the test reports and screenshots of a failure
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: acceptance-reports
+          path: |
+            **/target/failsafe-reports
+            **/target/long-run-reports
+            examples/acceptance/target/screenshots
+          retention-days: 7
