@@ -36,6 +36,11 @@ public interface StateReader {
         throw new IllegalStateException("stops cannot be read here");
     }
 
+    /** Whether an account is admitted, for which organisation, and how often it has been removed. Costs up to three reads. */
+    default Membership membership(AccountId account) {
+        throw new IllegalStateException("members cannot be read here");
+    }
+
     /**
      * The account that asks this query over a gateway; its id is all zeros when it has not signed in. Empty in a call, and when the
      * node's own application or another contract asks. Limits only what a gateway shows: every member can read all state.

@@ -8,10 +8,13 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Membership;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -55,6 +58,11 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
         }
         throw new LedgerException(
                 "the answer also needs the contract with " + query.getClass().getName());
+    }
+
+    @Override
+    public Membership membership(AccountId account) {
+        return MembersState.membership(new ProvenState(proof, MembersContract.ID, others), account);
     }
 
     @Override

@@ -75,6 +75,7 @@ public final class ContractBench {
     private static final Duration VALID = Duration.ofMinutes(1);
 
     private final Hash chainId;
+    private final EpochInfo outlook;
     private final boolean everyAccountIsMine;
     private final List<Contract<?>> contracts;
     private final Map<AccountId, MockSigner> signers = new HashMap<>();
@@ -92,6 +93,7 @@ public final class ContractBench {
     /** With an empty state, on which every account exists and can send. */
     public ContractBench(Contract<?>... contracts) {
         this.chainId = CHAIN;
+        this.outlook = OUTLOOK;
         this.everyAccountIsMine = true;
         this.contracts = new ArrayList<>(List.of(contracts));
     }
@@ -99,6 +101,7 @@ public final class ContractBench {
     /** With the state that a ledger begins with; for {@link #execute}. */
     public ContractBench(Genesis genesis, Contract<?>... contracts) {
         this.chainId = GenesisState.header(genesis).chainId();
+        this.outlook = new EpochInfo(genesis.config(), 0);
         this.everyAccountIsMine = false;
         this.contracts = new ArrayList<>(List.of(contracts));
         apply(GenesisState.changes(genesis));
@@ -330,7 +333,7 @@ public final class ContractBench {
                 tree,
                 MerkleFrontier.EMPTY,
                 this::stored,
-                OUTLOOK,
+                outlook,
                 Versions.NONE,
                 ContractBench::hashOf);
         Execution execution = new Execution(registry(observed), parent, now.toEpochMilli());

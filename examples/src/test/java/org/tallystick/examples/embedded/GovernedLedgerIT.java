@@ -356,7 +356,7 @@ class GovernedLedgerIT {
         assertThatThrownBy(() -> call(clerk, new MembersContract.AdmitAccount("delft", gatekeeper.id())))
                 .hasMessageContaining("belongs to the organisation");
         assertThatThrownBy(() -> call(gatekeeper, new MembersContract.RemoveOrganisation("validator-1")))
-                .hasMessageContaining("2 must agree");
+                .hasMessageContaining("must first remove the validator");
 
         gatekeeper.call(new MembersContract.RemoveOrganisation("delft")).get().resultOrThrow();
         await().atMost(Duration.ofSeconds(8)).until(() -> delft.peers().isEmpty());

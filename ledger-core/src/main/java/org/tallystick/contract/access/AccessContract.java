@@ -23,6 +23,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.model.Names;
 
 /**
  * The built-in contract for roles, which other contracts ask with {@link CallContext#requireRole}. Every role has an admin
@@ -40,7 +41,7 @@ public final class AccessContract extends RecordContract {
     /** The admin role of all roles for which no other is named. Only the governors grant it. */
     public static final String ROOT = "root";
 
-    /** The role that stops contracts. Its scope is an organisation: a name without '/'. */
+    /** The role that stops contracts. Only the governors grant it; its scope is its holder's organisation. */
     public static final String STOPPER = "stopper";
 
     /** For how long at most a contract is stopped by one request. */
@@ -112,9 +113,8 @@ public final class AccessContract extends RecordContract {
     public record Grant(Holder holder, Terms terms) implements Call<Void> {
         /** Rejects a stopper that could stop nothing. */
         public Grant {
-            if (holder.role().equals(STOPPER)
-                    && (holder.scope().isEmpty() || holder.scope().contains("/"))) {
-                throw new IllegalArgumentException("the scope of a stopper is the name of one organisation");
+            if (holder.role().equals(STOPPER)) {
+                Names.require(holder.scope(), "the scope of a stopper, which is an organisation's name,");
             }
         }
     }
@@ -162,8 +162,8 @@ public final class AccessContract extends RecordContract {
     /** The holders of a role, those included whose time is over; at most {@link #MAX_HOLDERS}, after one if it is given. */
     public record HoldersOf(@MaxBytes(32) String role, Optional<Holder> after) implements Query<List<Held>> {}
 
-    /** An answer to {@link HoldersOf}. */
-    public record Held(Holder holder, Terms terms) {}
+    /** An answer to {@link HoldersOf}; {@code lapsed} once its holder, or the sponsor of a guest, has been removed. */
+    public record Held(Holder holder, Terms terms, boolean lapsed) {}
 
     /**
      * Speaks for an organisation that wants a contract to stop. It stops while two organisations want that, by two accounts.
@@ -228,10 +228,16 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "Er zijn te veel stopverzoeken voor dit contract. Trek er eerst enkele in.")
     public record TooManyRequests() implements Reason {}
 
-    /** Only a proposal grants {@link #ROOT} or names an admin role. */
+    /** Only a proposal grants {@link #ROOT} or {@link #STOPPER}, or names an admin role. */
     @Label(in = "en", value = "The governors must decide on this together.")
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
     public record GovernorsOnly() implements Reason {}
+
+    /** A stopper must be admitted for the organisation in whose name it speaks. */
+    @Label(in = "en", value = "{account} is not an admitted account of {organisation}.")
+    @Label(in = "nl", value = "{account} is geen toegelaten account van {organisation}.")
+    public record NotOfOrganisation(
+            AccountId account, @MaxBytes(64) String organisation) implements Reason {}
 
     /** What is to stop does not exist. */
     @Label(in = "en", value = "The ledger has no contract {contract} with a call \"{call}\".")
@@ -277,21 +283,12 @@ public final class AccessContract extends RecordContract {
     private final StateMap<Role, String> admins = lookup("admins", Role.class, String.class);
     private final StateMap<Target, StopRequests> requests = lookup("stopRequests", Target.class, StopRequests.class);
     private final StateMap<Target, Stops> stops = lookup("stops", Target.class, Stops.class);
+    private final StateMap<Holder, RoleBasis> bases = lookup("bases", Holder.class, RoleBasis.class);
 
     /** Without state of its own. */
     public AccessContract() {
         super(ID.name(), VERSION);
-        act(Grant.class, (grant, context) -> {
-            // The sender's own role must last as long, or it could outlive its end through the one that it grants.
-            Instant end = grant.terms().until().orElse(Instant.MAX);
-            Instant last = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
-            requireAdmin(context, grant.holder(), grant.terms().upTo(), last);
-            if (grant.holder().role().equals(ROOT)) {
-                requireGovernors(context); // else a holder could make others faster than the governors revoke them
-            }
-            holders.put(context, grant.holder(), grant.terms());
-            context.emit(new Granted(grant.holder(), grant.terms()));
-        });
+        act(Grant.class, this::grant);
         act(Revoke.class, (revoke, context) -> {
             requireAdmin(context, revoke.holder(), Amount.ZERO, context.timestamp());
             remove(context, revoke.holder());
@@ -309,6 +306,7 @@ public final class AccessContract extends RecordContract {
         act(Resume.class, (resume, context) -> {
             requireStopper(context, resume.veto().organisation());
             String organisation = resume.veto().organisation();
+            requireCall(context, resume.veto().contract(), "");
             setRequests(
                     context,
                     resume.veto(),
@@ -330,7 +328,7 @@ public final class AccessContract extends RecordContract {
         query(HoldersOf.class, (of, state) -> {
             StateMap<Holder, Terms>.Slice all = holders.entries(state).under(of.role());
             return of.after().map(all::after).orElse(all).first(MAX_HOLDERS).stream()
-                    .map(entry -> new Held(entry.key(), entry.value()))
+                    .map(entry -> new Held(entry.key(), entry.value(), hasLapsed(state, entry.key())))
                     .toList();
         });
     }
@@ -342,6 +340,35 @@ public final class AccessContract extends RecordContract {
      */
     public Duration stoppedFor(StateReader state, ContractId contract, Instant now) {
         return Duration.ofMillis(stops(state, contract.name()).millisUntil(now));
+    }
+
+    private void grant(Grant grant, CallContext context) throws ContractRevert {
+        Holder holder = grant.holder();
+        // The sender's own role must last as long, or it could outlive its end through the one that it grants.
+        Instant end = grant.terms().until().orElse(Instant.MAX);
+        Instant last = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
+        requireAdmin(context, holder, grant.terms().upTo(), last);
+        if (holder.role().equals(ROOT) || holder.role().equals(STOPPER)) {
+            requireGovernors(context); // else one admin could outrun a revocation, or speak for two organisations
+        }
+        if (((SystemContext) context).hasCall(Genesis.MEMBERS_CONTRACT.name(), "")) {
+            boolean own = context.membership(holder.account()).organisation().equals(Optional.of(holder.scope()));
+            require(own || !holder.role().equals(STOPPER), new NotOfOrganisation(holder.account(), holder.scope()));
+            bases.put(context, holder, RoleBasis.of(context, holder.account()));
+        }
+        holders.put(context, holder, grant.terms());
+        context.emit(new Granted(holder, grant.terms()));
+    }
+
+    private boolean holds(StateReader state, Holder holder, Amount amount, Instant now) {
+        return holders.get(state, holder)
+                        .filter(terms -> terms.cover(amount, now))
+                        .isPresent()
+                && !hasLapsed(state, holder);
+    }
+
+    private boolean hasLapsed(StateReader state, Holder holder) {
+        return bases.get(state, holder).filter(basis -> basis.hasLapsed(state)).isPresent();
     }
 
     private void stop(Stop call, CallContext context) throws ContractRevert {
@@ -357,10 +384,7 @@ public final class AccessContract extends RecordContract {
                 || call.halt().until().isAfter(context.timestamp().plus(MAX_STOP))) {
             throw new ContractRevert(new CannotStop());
         }
-        require(
-                ((SystemContext) context)
-                        .hasCall(call.veto().contract(), call.halt().call()),
-                new UnknownCall(call.veto().contract(), call.halt().call()));
+        requireCall(context, call.veto().contract(), call.halt().call());
         String organisation = call.veto().organisation();
         List<StopRequest> all = new ArrayList<>(requests(context, call.veto().contract()));
         all.removeIf(one -> !isStopper(context, one.account(), one.organisation())
@@ -376,6 +400,10 @@ public final class AccessContract extends RecordContract {
         all.add(new StopRequest(organisation, context.sender(), call.halt()));
         setRequests(context, call.veto(), all);
         context.emit(new StopWanted(call.veto(), call.halt()));
+    }
+
+    private static void requireCall(CallContext context, String contract, String call) throws ContractRevert {
+        require(((SystemContext) context).hasCall(contract, call), new UnknownCall(contract, call));
     }
 
     private List<StopRequest> requests(StateReader state, String contract) {
@@ -394,9 +422,7 @@ public final class AccessContract extends RecordContract {
 
     private boolean isStopper(CallContext context, AccountId account, String organisation) {
         return account.equals(GovernanceContract.ACCOUNT)
-                || holders.get(context, new Holder(STOPPER, account, organisation))
-                        .filter(terms -> terms.cover(Amount.ZERO, context.timestamp()))
-                        .isPresent();
+                || holds(context, new Holder(STOPPER, account, organisation), Amount.ZERO, context.timestamp());
     }
 
     private void requireStopper(CallContext context, String organisation) throws ContractRevert {
@@ -431,6 +457,7 @@ public final class AccessContract extends RecordContract {
         }
         if (holders.get(context, holder).isPresent()) {
             holders.remove(context, holder);
+            bases.remove(context, holder);
             context.emit(new Revoked(holder));
         }
     }
@@ -440,9 +467,7 @@ public final class AccessContract extends RecordContract {
         boolean has = role.equals(ROOT) && account.equals(GovernanceContract.ACCOUNT);
         String covering = scope;
         while (!has) {
-            has = holders.get(state, new Holder(role, account, covering))
-                    .filter(terms -> terms.cover(amount, now))
-                    .isPresent();
+            has = holds(state, new Holder(role, account, covering), amount, now);
             if (!has && covering.isEmpty()) {
                 throw new ContractRevert(new MissingRole(account, role, scope, amount));
             }

@@ -125,8 +125,12 @@ public final class AccountsContract extends RecordContract {
     @Label(in = "nl", value = "Er is geen herstel dat genoeg gevolmachtigden steunen en waarvan de tijd gekomen is.")
     public record NothingToComplete(AccountId account) implements Reason {}
 
-    /** The keys that a delegate has asked for, and from when they can be set. */
-    public record Request(AccountId delegate, Keys keys, Instant from) {}
+    /**
+     * The keys that a delegate has asked for, and from when they can be set.
+     *
+     * @param removals of the delegate when it asked; the request does not count after a further one
+     */
+    public record Request(AccountId delegate, Keys keys, Instant from, long removals) {}
 
     /** The key of a request. */
     public record Delegate(AccountId account, AccountId delegate) {}
@@ -187,7 +191,8 @@ public final class AccountsContract extends RecordContract {
             throw new ContractRevert(new NotADelegate(account));
         }
         Instant from = context.timestamp().plus(RECOVERY_DELAY);
-        Request request = new Request(context.sender(), call.keys(), from);
+        long removals = context.membership(context.sender()).removals();
+        Request request = new Request(context.sender(), call.keys(), from, removals);
         requests.put(context, new Delegate(account, context.sender()), request);
         context.emit(new RecoveryRequested(account, context.sender(), from));
         return from;
@@ -196,7 +201,8 @@ public final class AccountsContract extends RecordContract {
     private void complete(Complete call, CallContext context) throws ContractRevert {
         long due = requests(context, call.account()).stream()
                 .filter(request -> request.keys().equals(call.keys())
-                        && !context.timestamp().isBefore(request.from()))
+                        && !context.timestamp().isBefore(request.from())
+                        && context.membership(request.delegate()).removals() == request.removals())
                 .count();
         if (2 * due <= Keys.of(context.account(call.account())).delegates().size()) {
             throw new ContractRevert(new NothingToComplete(call.account()));

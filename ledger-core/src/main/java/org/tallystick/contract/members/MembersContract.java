@@ -9,6 +9,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
+import org.tallystick.contract.Membership;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
@@ -23,8 +24,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governor;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.model.Names;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
@@ -53,15 +56,13 @@ public final class MembersContract extends RecordContract {
     @Label(in = "en", value = "Admit the organisation {name}.")
     @Label(in = "nl", value = "Laat de organisatie {name} toe.")
     public record AdmitOrganisation(@Published @MaxBytes(64) String name) implements Call<Void> {
-        /** Rejects a name that is empty or has a '/'. */
+        /** Rejects what is no {@linkplain Names name}. */
         public AdmitOrganisation {
-            if (name.isEmpty() || name.contains("/")) {
-                throw new IllegalArgumentException("an organisation has a name without '/', not \"" + name + "\"");
-            }
+            Names.require(name, "an organisation's name");
         }
     }
 
-    /** Removes an organisation with all its nodes and accounts. */
+    /** Removes an organisation with its nodes, its accounts and their roles. It must have no validator or governor. */
     @Label(in = "en", value = "Remove the organisation {name}, with its nodes and accounts.")
     @Label(in = "nl", value = "Verwijder de organisatie {name}, met haar nodes en accounts.")
     public record RemoveOrganisation(@MaxBytes(64) String name) implements Call<Void> {}
@@ -81,7 +82,7 @@ public final class MembersContract extends RecordContract {
     @Label(in = "nl", value = "Laat het account {account} van {organisation} toe.")
     public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {}
 
-    /** Ends an account's right to write; its pending calls are dropped. */
+    /** Ends an account's right to write, and its roles; its pending calls are dropped. */
     @Label(in = "en", value = "Remove the account {account} of {organisation}.")
     @Label(in = "nl", value = "Verwijder het account {account} van {organisation}.")
     public record RemoveAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {}
@@ -135,6 +136,16 @@ public final class MembersContract extends RecordContract {
     @Label(in = "nl", value = "Alleen de bestuurders kunnen de node van de validator {name} verwijderen.")
     public record NodeOfValidator(@MaxBytes(64) String name) implements Reason {}
 
+    /** The organisation or account that is to be removed would keep a seat. */
+    @Label(in = "en", value = "The governors must first remove the validator or governor {name}.")
+    @Label(in = "nl", value = "De bestuurders moeten eerst de validator of bestuurder {name} verwijderen.")
+    public record HoldsSeat(@MaxBytes(64) String name) implements Reason {}
+
+    /** The name of a new organisation could be taken for that of a member. */
+    @Label(in = "en", value = "The name looks too much like that of the member {member}.")
+    @Label(in = "nl", value = "De naam lijkt te veel op die van het lid {member}.")
+    public record ConfusableName(@MaxBytes(64) String member) implements Reason {}
+
     /** The directory has no room. */
     @Label(in = "en", value = "A ledger has at most 400 organisations with 32 nodes each, and 1,000 in all.")
     @Label(in = "nl", value = "Een grootboek heeft hoogstens 400 organisaties met elk 32 nodes, en 1.000 in totaal.")
@@ -143,6 +154,7 @@ public final class MembersContract extends RecordContract {
     final StateValue<Directory> directory = value("directory", Directory.class);
     final StateMap<Long, String> names = lookup("names", Long.class, String.class);
     final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
+    final StateMap<AccountId, Long> removals = lookup("removals", AccountId.class, Long.class);
 
     /** Without state of its own. */
     public MembersContract() {
@@ -178,6 +190,10 @@ public final class MembersContract extends RecordContract {
     private void admit(AdmitOrganisation call, CallContext context) throws ContractRevert {
         requireGatekeeper(context, AccessContract.EVERYWHERE);
         Directory next = MembersState.directory(context).admit(call.name());
+        for (Organisation member : next.organisations()) {
+            boolean distinct = member.name().equals(call.name()) || !Names.lookAlike(member.name(), call.name());
+            require(distinct, new ConfusableName(member.name()));
+        }
         require(next.organisations().size() <= MAX_ORGANISATIONS, new DirectoryFull());
         directory.set(context, next);
         names.put(context, find(next, call.name()).number(), call.name());
@@ -187,9 +203,22 @@ public final class MembersContract extends RecordContract {
     private void remove(RemoveOrganisation call, CallContext context) throws ContractRevert {
         requireGatekeeper(context, AccessContract.EVERYWHERE);
         Directory all = MembersState.directory(context);
-        names.remove(context, find(all, call.name()).number());
+        Organisation leaving = find(all, call.name());
+        requireNoSeat((SystemContext) context, leaving);
+        names.remove(context, leaving.number());
         shrink((SystemContext) context, all.remove(call.name()));
         context.emit(new OrganisationChanged(call.name(), false));
+    }
+
+    /** A seat would outlive the membership. One proposal can end the seats first, and then the membership. */
+    private void requireNoSeat(SystemContext context, Organisation leaving) throws ContractRevert {
+        for (Validator validator : context.decidedConfig().validators().validators()) {
+            require(!leaving.nodes().contains(validator.node()), new HoldsSeat(validator.name()));
+        }
+        for (Governor governor : context.governors()) {
+            boolean belongs = accounts.get(context, governor.account()).equals(Optional.of(leaving.number()));
+            require(!belongs, new HoldsSeat(governor.name()));
+        }
     }
 
     private void setNode(CallContext context, String name, NodeId node, boolean admitted) throws ContractRevert {
@@ -216,10 +245,18 @@ public final class MembersContract extends RecordContract {
             throws ContractRevert {
         Organisation organisation = find(MembersState.directory(context), name);
         requireGatekeeper(context, name);
-        requireOwn(MembersState.organisationOf(context, account), name, admitted || byGovernors(context));
+        Membership before = MembersState.membership(context, account);
+        requireOwn(before.organisation(), name, admitted || byGovernors(context));
+        long count = admitted ? before.removals() : before.removals() + 1;
+        if (count > 0) {
+            removals.put(context, account, count);
+        }
         if (admitted) {
             accounts.put(context, account, organisation.number());
         } else {
+            for (Governor governor : ((SystemContext) context).governors()) {
+                require(byGovernors(context) || !governor.account().equals(account), new HoldsSeat(governor.name()));
+            }
             accounts.remove(context, account);
         }
         context.emit(new AccountChanged(name, account, admitted));

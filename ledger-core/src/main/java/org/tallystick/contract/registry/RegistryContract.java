@@ -40,6 +40,9 @@ public final class RegistryContract extends RecordContract {
 
     private static final int MAX_COMING = 16;
 
+    /** How often a validator can take back its announcement of one version in a closed or hybrid network. */
+    private static final int MAX_WITHDRAWALS = 2;
+
     /** Nodes read the state of these themselves, so they change only with the protocol. */
     private static final List<String> FROM_GENESIS = List.of("governance", "members", "registry");
 
@@ -73,8 +76,13 @@ public final class RegistryContract extends RecordContract {
      *
      * @param carriers the voting keys of the validators that have announced it
      * @param hasSchema whether one of them has supplied the released schema
+     * @param withdrawals the voting keys that have taken an announcement back, once for each time up to twice
      */
-    public record Progress(List<PublicKey> carriers, boolean hasSchema) {}
+    public record Progress(List<PublicKey> carriers, boolean hasSchema, List<PublicKey> withdrawals) {
+        boolean mayWithdraw(PublicKey key) {
+            return withdrawals.stream().filter(key::equals).count() < MAX_WITHDRAWALS;
+        }
+    }
 
     /** The governors have decided on a version. */
     public record Released(Release release) implements Event {}
@@ -171,11 +179,16 @@ public final class RegistryContract extends RecordContract {
         if (call.carries()) {
             carriers.add(key);
         }
+        List<PublicKey> withdrawals = new ArrayList<>(before.withdrawals());
+        withdrawals.removeIf(other -> validators.indexOf(other).isEmpty());
+        if (!call.carries() && before.carriers().contains(key) && before.mayWithdraw(key)) {
+            withdrawals.add(key);
+        }
         boolean supplies = !before.hasSchema()
                 && Sha256.hash(call.schema()).equals(call.release().schema());
         if (supplies) {
             schemas.put(context, new Name(name), call.schema());
         }
-        progress.put(context, new Name(name), new Progress(carriers, before.hasSchema() || supplies));
+        progress.put(context, new Name(name), new Progress(carriers, before.hasSchema() || supplies, withdrawals));
     }
 }

@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.registry.RegistryContract.Announce;
 import org.tallystick.contract.registry.RegistryContract.Name;
 import org.tallystick.contract.registry.RegistryContract.Progress;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -37,7 +40,7 @@ public final class RegistryState {
 
     /** How far the coming version with a name has got. */
     public static Progress progress(StateReader state, String name) {
-        return TABLES.progress.get(state, new Name(name)).orElse(new Progress(List.of(), false));
+        return TABLES.progress.get(state, new Name(name)).orElse(new Progress(List.of(), false, List.of()));
     }
 
     /** The schema of a coming version, once it was supplied. */
@@ -52,6 +55,32 @@ public final class RegistryState {
         changes.put(TABLES.progress.stateKey(new Name(release.name())), Optional.empty());
         changes.put(TABLES.schemas.stateKey(new Name(release.name())), Optional.empty());
         return changes;
+    }
+
+    /**
+     * Whether a call is an announcement by which a validator changes the progress of a coming version. It has no bytes
+     * of the validator's choice, and a validator can make only a few for each version.
+     */
+    public static boolean isNews(StateReader state, PublicKey key, Bytes call) {
+        try {
+            return TABLES.records().call(call) instanceof Announce announce && isNews(state, key, announce);
+        } catch (MalformedException e) {
+            return false;
+        }
+    }
+
+    private static boolean isNews(StateReader state, PublicKey key, Announce announce) {
+        boolean hasReleasedSchema =
+                Sha256.hash(announce.schema()).equals(announce.release().schema());
+        if (!versions(state).coming().contains(announce.release())
+                || (announce.schema().size() > 0 && !hasReleasedSchema)) {
+            return false;
+        }
+        Progress before = progress(state, announce.release().name());
+        boolean isCarrier = before.carriers().contains(key);
+        return announce.carries()
+                ? !isCarrier || (hasReleasedSchema && !before.hasSchema())
+                : isCarrier && before.mayWithdraw(key);
     }
 
     /** The voting key whose account this is. */

@@ -15,6 +15,7 @@ import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
@@ -152,6 +153,7 @@ public final class BlockCommitter {
                 StateKey key = change.getKey().key();
                 StateKeys.accountOf(key.space(), key.key()).ifPresent(changed::add);
                 all |= key.space().equals(GovernanceContract.ID.name())
+                        || key.space().equals(RegistryContract.ID.name())
                         || (change.getValue().isEmpty()
                                 && (key.space().equals(MembersContract.ID.name())
                                         || key.space().equals(AccountsContract.ID.name())));

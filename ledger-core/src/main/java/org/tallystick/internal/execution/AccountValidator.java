@@ -7,15 +7,6 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.StateReader;
-import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contract.members.MembersState;
-import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -59,7 +50,7 @@ public final class AccountValidator {
         /** The block has used all the resources it may. */
         record BlockFull(String message) implements Violation {}
 
-        /** Its contract ended with an Error, which other nodes need not meet; so it has no outcome here. */
+        /** It has no outcome here: it met an Error, which other nodes need not meet, or is valid only if it succeeds. */
         record ContractError(String message) implements Violation {}
 
         /** Its sender may not write. */
@@ -100,34 +91,28 @@ public final class AccountValidator {
             // A gap may close, so a stranger's signature counts more: who has no right to a number must not hold it.
             found = checkSender(transaction, state).orElse(found);
         }
+        if (found instanceof Violation.SequenceGap gap
+                && body.sequence() > gap.expected() + 1
+                && mustSucceed(body, state)
+                && !AdmissionRules.isAdmitted(body.sender(), state)) {
+            found = new Violation.NotAdmitted(
+                    gap.message() + ", and an account that is not admitted cannot queue calls");
+        }
         return Optional.ofNullable(found);
     }
 
     /** Checks that the sender has signed, and may write. */
     public Optional<Violation> checkSender(SignedTransaction transaction, StateReads state) {
         Violation found = checkSigners(transaction, state);
-        if (found == null && membersOnly && !mayWrite(transaction.body(), state)) {
-            found = new Violation.NotAdmitted(
-                    "account " + transaction.body().sender() + " is not admitted to this ledger; ask a gatekeeper");
+        if (found == null && membersOnly) {
+            return AdmissionRules.denial(transaction.body(), state).map(Violation.NotAdmitted::new);
         }
         return Optional.ofNullable(found);
     }
 
-    /** No gatekeeper can keep governors from deciding, validators from announcing, or an owner from objecting. */
-    private static boolean mayWrite(Transaction body, StateReads state) {
-        StateReader governance = state.of(GovernanceContract.ID);
-        return MembersState.organisationOf(state.of(MembersContract.ID), body.sender())
-                        .isPresent()
-                || BuiltInContracts.ACCOUNTS.isObjection(
-                        body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get))
-                || GovernanceState.governance(governance).find(body.sender()).isPresent()
-                || (body.contract().equals(AttachmentsContract.ID)
-                        && MembersState.directory(state.of(MembersContract.ID)).nodes().stream()
-                                .anyMatch(node -> AccountCodec.idOf(node.key()).equals(body.sender())))
-                || (body.contract().equals(RegistryContract.ID)
-                        && GovernanceState.decided(governance)
-                                .flatMap(config -> RegistryState.votingKey(config.validators(), body.sender()))
-                                .isPresent());
+    /** Whether a transaction is valid only if it succeeds; see {@link AdmissionRules}. */
+    boolean mustSucceed(Transaction body, StateReads state) {
+        return membersOnly && AdmissionRules.isSingleUse(body, state);
     }
 
     private Violation checkLimits(Transaction body, long time) {

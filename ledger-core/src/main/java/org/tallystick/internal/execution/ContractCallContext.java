@@ -16,6 +16,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
+import org.tallystick.contract.Membership;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
@@ -38,6 +39,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
@@ -181,6 +183,16 @@ final class ContractCallContext implements SystemContext {
     @Override
     public Duration stoppedFor(Instant now) {
         return reader(contract).stoppedFor(now);
+    }
+
+    @Override
+    public Membership membership(AccountId account) {
+        return reader(contract).membership(account);
+    }
+
+    @Override
+    public List<Governor> governors() {
+        return GovernanceState.governance(reader(GovernanceContract.ID)).governors();
     }
 
     private StateReader reader(ContractId of) {

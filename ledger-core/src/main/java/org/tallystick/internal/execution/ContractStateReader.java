@@ -5,10 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Membership;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
@@ -78,6 +81,12 @@ public record ContractStateReader(
         }
         meter.call(0);
         return other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1));
+    }
+
+    @Override
+    public Membership membership(AccountId account) {
+        return MembersState.membership(
+                new ContractStateReader(contracts, MembersContract.ID, state, meter, depth), account);
     }
 
     @Override

@@ -120,6 +120,10 @@ public final class Execution {
             return Optional.of(new AccountValidator.Violation.ContractError(
                     "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node"));
         }
+        if (!(outcome instanceof Outcome.Succeeded) && rules.mustSucceed(body, block)) {
+            return Optional.of(new AccountValidator.Violation.ContractError(
+                    "this call is valid only if it succeeds, but it ends with " + outcome));
+        }
         block.put(
                 HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys),
                 AccountValidator.encodeSequence(body.sequence() + 1));

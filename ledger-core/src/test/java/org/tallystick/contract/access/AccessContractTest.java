@@ -140,7 +140,8 @@ class AccessContractTest {
         grant(GOVERNORS, "payer", clerk, "delft", upTo(5));
         grant(GOVERNORS, "auditor", chief, "delft", Terms.UNLIMITED);
         Holder payer = new Holder("payer", clerk, "delft");
-        assertThat(bench.query(new HoldersOf("payer", Optional.empty()))).isEqualTo(List.of(new Held(payer, upTo(5))));
+        assertThat(bench.query(new HoldersOf("payer", Optional.empty())))
+                .isEqualTo(List.of(new Held(payer, upTo(5), false)));
         assertThat(bench.query(new HoldersOf("payer", Optional.of(payer)))).isEmpty();
         assertThatIllegalArgumentException().isThrownBy(() -> new Holder("payer", clerk, "delft//sport"));
         assertThatIllegalArgumentException().isThrownBy(() -> new Holder("", clerk, "delft"));

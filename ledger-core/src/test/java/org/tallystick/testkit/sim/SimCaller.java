@@ -67,6 +67,17 @@ public final class SimCaller {
         return receipts;
     }
 
+    /** Submits a call that is expected not to enter a block, and returns the node's answer. */
+    public SubmitResult offer(Signer key, Call<?> call) {
+        EncodedCall encoded = SimContracts.encode(call);
+        Transaction body = Transaction.builder(GenesisCodec.chainId(cluster.genesis()), SimClient.accountId(key))
+                .place(6, 0)
+                .validUntil(now().plusSeconds(600))
+                .call(new ContractId(encoded.contract()), encoded.call())
+                .build();
+        return ask(ledger -> ledger.submit(TransactionCodec.sign(body, List.of(key))));
+    }
+
     /** Asks the node with the highest block. */
     public <R> R query(Query<R> query) {
         return ask(ledger -> ledger.query(query));

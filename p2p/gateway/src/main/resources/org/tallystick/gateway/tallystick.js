@@ -482,12 +482,12 @@ export async function verifyProof(genesis, file) {
 
 /** SHA-256 of the schemas of the built-in contracts, as compact JSON without labels. They never change. */
 const BUILT_IN = new Map([
-  ['access', '5b44ae0d72b641a5f8773b1af0b0b0938ee321822f2cc0ac075a286524937a4a'],
-  ['accounts', '52f55e21963890d5dae6e778056f5626a58380c6d5db171d12ab6131e3428cd2'],
+  ['access', 'b10a94b97d958eb0eddcb13815fc31adb05f95f3d09b351dbdcfec836b80a7e8'],
+  ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
   ['attachments', 'ea1d734de3bbbb9b103147d08b2ea9abef026a577d179852383f5fb38a53f428'],
   ['governance', '087f91ef0bd630f69db1527288af44d919c3c6d22c651a4e4e38d66344f4f846'],
-  ['members', '974c9ee7d3b88e7a797680765ef990e9ff15943fb25903f4a5a0d24e69bc9854'],
-  ['registry', 'ef44f5cd4a1fe3798da4aa48bb726c5688de21c5626c2ae752ce31c7da18af67'],
+  ['members', 'df09d8c1ae651e80ab026c20baea273b5e779b9b5a8b3fe039346457d361e07d'],
+  ['registry', 'af8978468fc6e2f128826f6eff9b0e9794fba8dad9dc679ebf9baeb1be7df720'],
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
 

@@ -175,8 +175,9 @@ class BadDecisionsTest {
         assertThat(counterVersion()).isEqualTo(1);
         restart(2, true);
         assertThat(counterVersion()).isEqualTo(1);
-        assertThat(call(alice, new RegistryContract.Announce(SimContracts.release(2, 0), true, Bytes.EMPTY)))
-                .isEqualTo("WrongSender");
+        assertThat(caller.offer(alice, new RegistryContract.Announce(SimContracts.release(2, 0), true, Bytes.EMPTY)))
+                .asString()
+                .contains("NOT_ADMITTED");
 
         restart(3, true);
         assertThat(counterVersion()).isEqualTo(2);
@@ -190,8 +191,9 @@ class BadDecisionsTest {
         Release carried = SimContracts.release(2, 0);
         decide(new Release("counter", 2, Hash.ZERO, carried.schema(), 0));
 
-        assertThat(call(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(carried, true, Bytes.EMPTY)))
-                .isEqualTo("UnknownRelease");
+        assertThat(caller.offer(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(carried, true, Bytes.EMPTY)))
+                .asString()
+                .contains("NOT_ADMITTED");
         assertThat(counterVersion()).isEqualTo(1);
         assertThat(((Health.Running) cluster.running().get(0).ledger().health())
                         .lacks()
@@ -210,8 +212,10 @@ class BadDecisionsTest {
     @Test
     void neitherAGatekeeperNorTheGovernorsRemoveAQuorum() {
         decide(grant(MembersContract.GATEKEEPER, alice, ""));
-        assertThat(call(alice, new MembersContract.RemoveOrganisation("v3"))).isEqualTo("NodeOfValidator");
-        decide(new MembersContract.RemoveOrganisation("v3"));
+        assertThat(call(alice, new MembersContract.RemoveOrganisation("v3"))).isEqualTo("HoldsSeat");
+        MembersContract.RemoveNode removeNode = new MembersContract.RemoveNode("v3", cluster.nodeOf(3));
+        assertThat(call(alice, removeNode)).isEqualTo("NodeOfValidator");
+        decide(removeNode, new MembersContract.RemoveOrganisation("v3"));
 
         assertThat(call(alice, new MembersContract.RemoveNode("v2", cluster.nodeOf(2))))
                 .isEqualTo("QuorumLost");
@@ -264,7 +268,13 @@ class BadDecisionsTest {
 
     @Test
     void aStoppedContractIsStoppedForTheGovernorsToo() {
-        decide(grant(AccessContract.STOPPER, alice, "v0"), grant(AccessContract.STOPPER, bob, "v1"));
+        decide(
+                new MembersContract.RemoveAccount("", id(alice)),
+                new MembersContract.AdmitAccount("v0", id(alice)),
+                new MembersContract.RemoveAccount("", id(bob)),
+                new MembersContract.AdmitAccount("v1", id(bob)),
+                grant(AccessContract.STOPPER, alice, "v0"),
+                grant(AccessContract.STOPPER, bob, "v1"));
         AccessContract.Halt halt =
                 new AccessContract.Halt("", "leak", caller.now().plusSeconds(3_600));
         call(alice, new AccessContract.Stop(new AccessContract.Veto("counter", "v0"), halt));

@@ -1,0 +1,88 @@
+package org.tallystick.internal.execution;
+
+import java.util.Optional;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Transaction;
+
+/**
+ * Who may write in a closed or hybrid network: admitted accounts, and four exemptions that no gatekeeper can take away.
+ *
+ * <ul>
+ *   <li>A governor calls {@code governance}, and the account of an admitted node calls {@code attachments}.
+ *   <li>An owner objects to a recovery, and a validator announces a version. These are <em>single-use</em>: the success
+ *       of the call ends the exemption. So the transaction is valid only if it succeeds, or it could be repeated for ever.
+ * </ul>
+ *
+ * <p>An exempt transaction lists no attachment commitments, which would be bytes of the sender's choice. Stateless.
+ */
+final class AdmissionRules {
+    /** More resource units than a single-use call can need, and less than any ledger with governors allows. */
+    static final long MIN_SINGLE_USE_RESOURCES = 50_000;
+
+    private AdmissionRules() {}
+
+    /** Why the sender may not write this transaction; empty if it may. */
+    static Optional<String> denial(Transaction body, StateReads state) {
+        if (isSingleUse(body, state)) {
+            return denialOfSingleUse(body, state);
+        }
+        if (isAdmitted(body.sender(), state) || (body.attachments().isEmpty() && isDuty(body, state))) {
+            return Optional.empty();
+        }
+        return Optional.of("account " + body.sender() + " is not admitted to this ledger; ask a gatekeeper");
+    }
+
+    /** Whether a transaction is valid only if it succeeds. Of the registry's calls only an announcement can. */
+    static boolean isSingleUse(Transaction body, StateReads state) {
+        return body.contract().equals(RegistryContract.ID)
+                || (body.contract().equals(AccountsContract.ID)
+                        && BuiltInContracts.ACCOUNTS.isObjection(
+                                body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get)));
+    }
+
+    static boolean isAdmitted(AccountId account, StateReads state) {
+        return MembersState.organisationOf(state.of(MembersContract.ID), account)
+                .isPresent();
+    }
+
+    private static Optional<String> denialOfSingleUse(Transaction body, StateReads state) {
+        if (body.contract().equals(RegistryContract.ID) && !isAnnouncement(body, state)) {
+            return Optional.of("the registry takes only a validator's announcement that changes what it knows of a"
+                    + " coming version; its other calls belong in a proposal");
+        }
+        if (body.resourceLimit() < MIN_SINGLE_USE_RESOURCES
+                || !body.attachments().isEmpty()) {
+            return Optional.of(
+                    "this call needs a resource limit of at least " + MIN_SINGLE_USE_RESOURCES + " and no attachments");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isAnnouncement(Transaction body, StateReads state) {
+        return GovernanceState.decided(state.of(GovernanceContract.ID))
+                .flatMap(config -> RegistryState.votingKey(config.validators(), body.sender()))
+                .filter(key -> RegistryState.isNews(state.of(RegistryContract.ID), key, body.call()))
+                .isPresent();
+    }
+
+    private static boolean isDuty(Transaction body, StateReads state) {
+        if (body.contract().equals(GovernanceContract.ID)) {
+            return GovernanceState.governance(state.of(GovernanceContract.ID))
+                    .find(body.sender())
+                    .isPresent();
+        }
+        return body.contract().equals(AttachmentsContract.ID)
+                && MembersState.directory(state.of(MembersContract.ID)).nodes().stream()
+                        .anyMatch(node -> AccountCodec.idOf(node.key()).equals(body.sender()));
+    }
+}

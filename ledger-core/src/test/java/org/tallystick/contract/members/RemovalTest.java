@@ -1,0 +1,304 @@
+package org.tallystick.contract.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.Grant;
+import org.tallystick.contract.access.AccessContract.Held;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.SetAdminRole;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.accounts.AccountsContract.Keys;
+import org.tallystick.contract.accounts.AccountsContract.StopRecovery;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
+import org.tallystick.contract.members.MembersContract.RemoveAccount;
+import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryContract.Announce;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.Validator;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.MockSigner;
+
+/** What is left to an account after its removal from a closed network, and to one that was never admitted. */
+class RemovalTest {
+    private static final List<RecordContract> CONTRACTS = BuiltInContracts.with(new GovernanceContract());
+
+    private final Genesis genesis = genesis();
+    private final ContractBench bench = new ContractBench(genesis, CONTRACTS.toArray(RecordContract[]::new));
+    private final AccountId assen = bench.account("assen");
+    private final AccountId breda = bench.account("breda");
+    private final AccountId clerk = bench.account("clerk");
+    private final AccountId guest = bench.account("guest");
+
+    private static PublicKey key(String name) {
+        return MockSigner.numbered(name.hashCode()).publicKey();
+    }
+
+    private static Genesis genesis() {
+        Genesis.Builder genesis = Genesis.builder("towns", "solo", Instant.EPOCH)
+                .closedNetwork()
+                .contract(AccountsContract.ID, 1)
+                .contract(TokenContract.ID, 1);
+        for (String name : List.of("assen", "breda", "cuijk", "ede")) {
+            genesis.validator(new Validator(name, key(name + " votes"), new NodeId(key(name + " node"))));
+        }
+        List<Governor> governors = Stream.of("assen", "breda")
+                .map(name -> new Governor(name, AccountCodec.idOf(key(name)), key(name + " recovery")))
+                .sorted(Comparator.comparing(Governor::account))
+                .toList();
+        return genesis.governance(new Governance(governors, 1, 2)).build();
+    }
+
+    @BeforeEach
+    void admitDelft() throws ContractRevert {
+        decide(new AdmitOrganisation("delft"), new AdmitAccount("delft", clerk));
+    }
+
+    private static EncodedCall encode(Call<?> call) {
+        RecordContract contract = contractOf(call);
+        return new EncodedCall(contract.id().name(), contract.records().encode(call));
+    }
+
+    private static RecordContract contractOf(Call<?> call) {
+        return CONTRACTS.stream()
+                .filter(contract -> contract.records().types().contains(call.getClass()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Throws what keeps the calls from running. */
+    private void decide(Call<?>... calls) throws ContractRevert {
+        List<EncodedCall> encoded = Stream.of(calls).map(RemovalTest::encode).toList();
+        Hash id = bench.call(
+                assen, new GovernanceContract.Propose(Proposal.of(0, bench.now().plusSeconds(600), encoded)));
+        if (!bench.events().contains(new GovernanceContract.Executed(id))) {
+            bench.call(assen, new GovernanceContract.Execute(assen, id));
+        }
+    }
+
+    /** Sends the first transaction of lane 1, shaped as a hostile client would. */
+    private void send(AccountId sender, Call<?> call, UnaryOperator<Transaction.Builder> shape) {
+        Transaction.Builder body = Transaction.builder(GenesisCodec.chainId(genesis), sender)
+                .place(1, 0)
+                .validUntil(bench.now().plusSeconds(60))
+                .call(contractOf(call).id(), encode(call).call());
+        bench.execute(TransactionCodec.sign(shape.apply(body).build(), List.of(bench.signer(sender))));
+    }
+
+    private static Grant grant(String role, AccountId account, String scope) {
+        return new Grant(new Holder(role, account, scope), Terms.UNLIMITED);
+    }
+
+    private boolean reads(AccountId account) {
+        try {
+            bench.query(new AccessContract.RequireRole(account, "reader", "blocks", Amount.ZERO, bench.now()));
+            return true;
+        } catch (ContractRevert e) {
+            return false;
+        }
+    }
+
+    private static void assertInvalid(ThrowingCallable call) {
+        assertThatThrownBy(call).hasMessageContaining("NotAdmitted");
+    }
+
+    private static void assertReverts(String code, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        ContractRevert.class,
+                        revert -> assertThat(revert.code()).isEqualTo(code));
+    }
+
+    private Keys askForRecovery(AccountId owner, AccountId delegate) throws ContractRevert {
+        PublicKey own = bench.signer(owner).publicKey();
+        bench.call(owner, new AccountsContract.ChangeKeys(new Keys(List.of(own), 1, List.of(delegate))));
+        Keys next = new Keys(List.of(key("next")), 1, List.of());
+        bench.call(delegate, new AccountsContract.Recover(owner, next));
+        return next;
+    }
+
+    @Test
+    void foundersBelongToTheirOrganisations() throws ContractRevert {
+        assertThat(bench.query(new MembersContract.OrganisationOf(assen))).contains("assen");
+        assertThat(bench.query(new MembersContract.OrganisationOf(breda))).contains("breda");
+    }
+
+    @Test
+    void aRemovedAccountObjectsOnceAndStoresNothingOfItsChoice() throws ContractRevert {
+        askForRecovery(clerk, clerk);
+        decide(new RemoveAccount("delft", clerk));
+
+        assertInvalid(() -> send(clerk, new StopRecovery(), body -> body.resourceLimit(1)));
+        assertInvalid(() -> send(clerk, new StopRecovery(), body -> body.attachments(List.of(Hash.ZERO))));
+        assertInvalid(() -> send(clerk, new StopRecovery(), body -> body.place(1, 2)));
+        bench.call(clerk, new StopRecovery());
+        assertInvalid(() -> bench.call(clerk, new StopRecovery()));
+    }
+
+    @Test
+    void onlyAnAnnouncementThatChangesSomethingEntersABlock() throws ContractRevert {
+        AccountId validator = bench.account("ede votes");
+        Bytes schema = Bytes.utf8("{}");
+        Bytes junk = Bytes.utf8("x".repeat(60_000));
+        Release release = new Release("later", 1, Hash.ZERO, Sha256.hash(schema), 1_000);
+        assertInvalid(() -> bench.call(validator, new Announce(release, true, schema)));
+        decide(release);
+
+        assertInvalid(() -> bench.call(clerk, new Announce(release, true, junk)));
+        assertInvalid(() -> bench.call(validator, new Announce(release, true, junk)));
+        assertInvalid(() -> bench.call(validator, new RegistryContract.CancelRelease("later")));
+        assertInvalid(() -> send(validator, new Announce(release, true, schema), body -> body.resourceLimit(1)));
+        for (int round = 0; round < 2; round++) {
+            bench.call(validator, new Announce(release, true, schema));
+            assertInvalid(() -> bench.call(validator, new Announce(release, true, schema)));
+            bench.call(validator, new Announce(release, false, Bytes.EMPTY));
+        }
+        bench.call(validator, new Announce(release, true, Bytes.EMPTY));
+        assertInvalid(() -> bench.call(validator, new Announce(release, false, Bytes.EMPTY)));
+    }
+
+    @Test
+    void withoutMembersAWrongAnnouncementReverts() {
+        ContractBench open = new ContractBench(genesis, new RegistryContract());
+        Announce announce = new Announce(new Release("later", 1, Hash.ZERO, Hash.ZERO, 0), true, Bytes.EMPTY);
+
+        assertReverts("WrongSender", () -> open.call(open.account("clerk"), announce));
+        assertReverts("UnknownRelease", () -> open.call(open.account("ede votes"), announce));
+    }
+
+    @Test
+    void aGovernorOrNodeThatIsNotAdmittedCallsOnlyItsOwnContract() throws ContractRevert {
+        decide(new RemoveAccount("breda", breda));
+        Call<?> other = new AccountsContract.PublishEncryptionKey(Bytes.utf8("key"));
+
+        bench.call(breda, new GovernanceContract.Withdraw());
+        assertInvalid(() -> bench.call(breda, other));
+        assertInvalid(() -> bench.call(bench.account("ede node"), other));
+        assertInvalid(
+                () -> send(breda, new GovernanceContract.Withdraw(), body -> body.attachments(List.of(Hash.ZERO))));
+    }
+
+    @Test
+    void aRoleEndsWithItsAccountAndDoesNotComeBack() throws ContractRevert {
+        decide(grant("reader", clerk, ""));
+        decide(new AdmitAccount("delft", clerk));
+        assertThat(reads(clerk)).isTrue();
+
+        decide(new RemoveAccount("delft", clerk));
+        assertThat(reads(clerk)).isFalse();
+        decide(new AdmitAccount("breda", clerk));
+        assertThat(reads(clerk)).isFalse();
+        assertThat(bench.query(new AccessContract.HoldersOf("reader", Optional.empty())))
+                .extracting(Held::lapsed)
+                .containsExactly(true);
+        decide(grant("reader", clerk, ""));
+        assertThat(reads(clerk)).isTrue();
+    }
+
+    @Test
+    void rolesEndWithTheOrganisationEvenIfGrantedBeforeAdmission() throws ContractRevert {
+        decide(grant("reader", guest, ""), grant("gatekeeper", clerk, ""), new AdmitAccount("delft", guest));
+        assertThat(reads(guest)).isTrue();
+
+        decide(new RemoveOrganisation("delft"));
+        assertThat(reads(guest)).isFalse();
+        decide(new AdmitOrganisation("delft"), new AdmitAccount("delft", guest), new AdmitAccount("delft", clerk));
+        assertThat(reads(guest)).isFalse();
+        assertReverts("MissingRole", () -> bench.call(clerk, new AdmitOrganisation("gouda")));
+    }
+
+    @Test
+    void aRoleParkedOnAFreshKeyEndsWithTheAccountThatGrantedIt() throws ContractRevert {
+        decide(new SetAdminRole("reader", "chief"), grant("chief", clerk, ""));
+        bench.call(clerk, grant("reader", guest, ""));
+        bench.call(clerk, grant("reader", breda, ""));
+        assertThat(reads(guest)).isTrue();
+
+        decide(new RemoveOrganisation("delft"));
+        assertThat(reads(guest)).isFalse();
+        assertThat(reads(breda)).isTrue();
+    }
+
+    @Test
+    void theRequestOfARemovedDelegateDoesNotCount() throws ContractRevert {
+        Keys next = askForRecovery(breda, clerk);
+        decide(new RemoveAccount("delft", clerk), new AdmitAccount("delft", clerk));
+        bench.advance(AccountsContract.RECOVERY_DELAY);
+
+        assertReverts("NothingToComplete", () -> bench.call(clerk, new AccountsContract.Complete(breda, next)));
+    }
+
+    @Test
+    void noSeatOutlivesItsOrganisation() throws ContractRevert {
+        assertReverts("HoldsSeat", () -> decide(new RemoveOrganisation("ede")));
+        Call<?> removeNode = new MembersContract.RemoveNode("breda", new NodeId(key("breda node")));
+        assertReverts("HoldsSeat", () -> decide(removeNode, new RemoveOrganisation("breda")));
+        decide(grant("gatekeeper", breda, "breda"));
+        assertReverts("HoldsSeat", () -> bench.call(breda, new RemoveAccount("breda", breda)));
+    }
+
+    @Test
+    void oneAdminCannotSpeakForTwoOrganisations() throws ContractRevert {
+        decide(new SetAdminRole("stopper", "chief"), grant("chief", clerk, ""));
+
+        assertReverts("GovernorsOnly", () -> bench.call(clerk, grant("stopper", clerk, "delft")));
+        assertReverts("NotOfOrganisation", () -> decide(grant("stopper", clerk, "invented")));
+        assertReverts("NotOfOrganisation", () -> decide(grant("stopper", clerk, "breda")));
+    }
+
+    @Test
+    void theRequestOfARemovedStopperSecondsNothing() throws ContractRevert {
+        decide(grant("stopper", clerk, "delft"), grant("stopper", breda, "breda"));
+        AccessContract.Halt halt =
+                new AccessContract.Halt("", "leak", bench.now().plus(Duration.ofDays(1)));
+        bench.call(clerk, new AccessContract.Stop(new AccessContract.Veto("token", "delft"), halt));
+        decide(new RemoveOrganisation("delft"));
+        bench.call(breda, new AccessContract.Stop(new AccessContract.Veto("token", "breda"), halt));
+
+        bench.query(new AccessContract.RequireRunning("token", "", bench.now()));
+    }
+
+    @Test
+    void anOrganisationCannotPassForAnother() {
+        assertReverts("ConfusableName", () -> decide(new AdmitOrganisation("De1ft")));
+        assertThatIllegalArgumentException().isThrownBy(() -> new AdmitOrganisation("d\u0435lft"));
+        assertThatIllegalArgumentException().isThrownBy(() -> new AdmitOrganisation("assen, breda"));
+    }
+}
