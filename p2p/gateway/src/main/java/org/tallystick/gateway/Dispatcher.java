@@ -1,24 +1,27 @@
 package org.tallystick.gateway;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Takes a request through route, access, budget and worker to its answer. Thread-safe. */
 final class Dispatcher {
-    private static final int MAX_WAITING = 256;
+    /** What a transaction costs that has not become final: the node has checked its signatures for nothing. */
+    private static final double FUTILE_TRANSACTION_MILLIS = 5;
+
+    private static final double REQUEST_BYTES_A_MILLI = 16_000;
+    private static final double ANSWER_BYTES_A_MILLI = 64_000;
 
     private final List<Route> routes = new ArrayList<>();
-    private final Map<Route.Worker, Executor> workers = new EnumMap<>(Route.Worker.class);
+    private final Map<Route.Worker, FairWorker> workers = new EnumMap<>(Route.Worker.class);
     private final Ledger ledger;
     private final PageFiles files;
     private final WorkBudgets budgets;
@@ -33,21 +36,21 @@ final class Dispatcher {
         this.ledger = ledger;
         this.files = new PageFiles(settings.application());
         for (Route.Worker worker : Route.Worker.values()) {
-            workers.put(
-                    worker,
-                    worker == Route.Worker.NONE
-                            ? Runnable::run
-                            : bounded(runtime.serial(worker.name().toLowerCase(Locale.ROOT))));
+            if (worker != Route.Worker.NONE) {
+                workers.put(worker, new FairWorker(worker.name().toLowerCase(Locale.ROOT), runtime, budgets));
+            }
         }
         this.budgets = budgets;
-        this.readers = new Readers(ledger, settings, runtime::nanoTime, budgets, workers.get(Route.Worker.READERS));
-        routes.addAll(new TransactionRoutes(ledger, budgets).routes());
+        this.readers = new Readers(ledger, settings, runtime::nanoTime, workers.get(Route.Worker.READERS));
+        routes.addAll(new TransactionRoutes(ledger, budgets, readers).routes());
         routes.addAll(new NodeRoutes(ledger).routes());
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ContractRoutes(ledger, settings.limits().timeout().dividedBy(2)).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.addAll(feed.routes());
-        settings.application().map(Dispatcher::routeOf).ifPresent(routes::add);
+        Duration longestCall = settings.limits().timeout().multipliedBy(6);
+        settings.application()
+                .ifPresent(application -> routes.add(new ApplicationRoute(application, runtime, longestCall).route()));
         routes.add(Route.of(
                 "getOpenApi GET /v1/openapi.json",
                 Route.CLIENT,
@@ -63,62 +66,47 @@ final class Dispatcher {
                                 request.addresses.get(0))));
     }
 
-    private static Route routeOf(WebApplication application) {
-        return Route.of(
-                "callApplication POST /app/{operation}", Route.CLIENT, Route.Worker.NONE, Object.class, "", request -> {
-                    if (request.reader.hash().equals(Hash.ZERO)) {
-                        throw new HttpProblem(
-                                401, "NO_STATEMENT", "sign in: send a signed statement as Authorization: Bearer");
+    /**
+     * Decides on the head of a request whether it may go on. A refusal becomes the request's answer. However the request ends,
+     * its payer is charged for it.
+     */
+    CompletableFuture<Route> admit(GatewayRequest request) {
+        request.answer.whenComplete((answer, fault) -> charge(request, answer));
+        return CompletableFuture.completedFuture(request)
+                .thenApply(this::route)
+                .thenCompose(route -> authorize(request).thenApply(allowed -> requireBudget(route, request)))
+                .whenComplete((route, fault) -> {
+                    if (fault != null) {
+                        request.answer.completeExceptionally(fault);
                     }
-                    return application
-                            .call(request.get("operation"), request.reader, Bytes.wrap(request.takeBody()))
-                            .thenApply(json -> new HttpAnswer(200, "application/json", json, false));
                 });
     }
 
-    private static Executor bounded(Executor thread) {
-        Semaphore room = new Semaphore(MAX_WAITING);
-        return task -> {
-            if (!room.tryAcquire()) {
-                throw HttpProblem.busy(MAX_WAITING + " requests of this kind wait");
-            }
-            thread.execute(() -> {
-                room.release();
-                task.run();
-            });
-        };
+    private Route requireBudget(Route route, GatewayRequest request) {
+        request.hadBudget = budgets.allows(request.payer);
+        if (!request.hadBudget && !isNeverRefused(route, request)) {
+            throw budgets.exhausted();
+        }
+        return route;
     }
 
-    void dispatch(GatewayRequest request) {
-        CompletableFuture.completedFuture(request)
-                .thenApply(this::route)
-                .thenCompose(route -> authorize(request).thenCompose(allowed -> work(route, request)))
-                .thenApply(answer -> answer instanceof HttpAnswer || answer instanceof EventFeed.Wanted
-                        ? answer
-                        : HttpAnswer.json(200, answer))
-                .whenComplete((answer, fault) -> finish(request, answer, fault));
+    /** Health and files; and a transaction that may be urgent, whose handler then looks at the budget. */
+    private static boolean isNeverRefused(Route route, GatewayRequest request) {
+        return route.scope().equals(Route.PUBLIC) || TransactionRoutes.mayBeUrgent(route, request);
     }
 
-    /** A transaction that becomes final costs no budget: the mempool limits its sender. */
-    private void finish(GatewayRequest request, Object answer, Throwable fault) {
-        try {
-            if (fault != null) {
-                HttpProblem problem = HttpProblem.of(fault);
-                if (problem.status != 429) {
-                    if (problem.status < 422) {
-                        budgets.require(request.payer); // it may have failed before its budget was looked at
-                    }
-                    budgets.charge(request.payer, 1 + request.size / 16_000.0);
-                }
-                throw problem;
-            } else if (request.transaction.isEmpty()) {
-                budgets.charge(
-                        request.payer,
-                        1 + (answer instanceof HttpAnswer whole ? whole.body().size() / 64_000.0 : 0));
-            }
-            request.answer.complete(answer);
-        } catch (HttpProblem e) {
-            request.answer.completeExceptionally(e);
+    /** A small transaction that becomes final costs no budget: the ledger limits its sender. */
+    private void charge(GatewayRequest request, Object answer) {
+        if (request.madeFinal && request.size <= GatewayPlaces.FREE_BYTES) {
+            return;
+        }
+        double millis = (request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1)
+                + request.size / REQUEST_BYTES_A_MILLI
+                + (answer instanceof HttpAnswer whole ? whole.body().size() / ANSWER_BYTES_A_MILLI : 0);
+        if (request.hadBudget) {
+            budgets.charge(request.payer, millis);
+        } else {
+            budgets.chargeWithinBudget(request.payer, millis);
         }
     }
 
@@ -144,9 +132,6 @@ final class Dispatcher {
                         : new HttpProblem(
                                 405, "MALFORMED", "use " + found.get(0).method()));
         route.bind(request, parts);
-        if (route.scope().equals(Route.PUBLIC)) { // other requests from this address must not make a probe fail
-            request.payer = List.of(request.address, route.id());
-        }
         return route;
     }
 
@@ -156,24 +141,37 @@ final class Dispatcher {
                 : readers.authorize(request);
     }
 
-    private CompletableFuture<Object> work(Route route, GatewayRequest request) {
-        budgets.require(request.payer);
-        return CompletableFuture.supplyAsync(() -> handle(route, request), workers.get(route.worker()))
-                .thenCompose(answer -> answer instanceof CompletableFuture<?> later
+    /** Answers a request that was admitted and has arrived whole. */
+    void work(Route route, GatewayRequest request) {
+        Supplier<Object> step = () -> handle(route, request);
+        CompletableFuture<Object> handled = route.worker() == Route.Worker.NONE
+                ? CompletableFuture.supplyAsync(step, Runnable::run)
+                : request.queue(workers.get(route.worker()), request.payer, step);
+        // What waits for the node must not keep the request in memory after its client has gone.
+        AtomicReference<CompletableFuture<Object>> waiting = new AtomicReference<>(request.answer);
+        request.answer.whenComplete((answer, fault) -> waiting.set(null));
+        handled.thenCompose(answer -> answer instanceof CompletableFuture<?> later
                         ? later.thenApply(Object.class::cast)
-                        : CompletableFuture.completedFuture(answer));
+                        : CompletableFuture.completedFuture(answer))
+                .thenApply(answer -> answer instanceof HttpAnswer || answer instanceof EventFeed.Wanted
+                        ? answer
+                        : HttpAnswer.json(200, answer))
+                .whenComplete((answer, fault) -> complete(waiting.get(), answer, fault));
+    }
+
+    private static void complete(CompletableFuture<Object> waiting, Object answer, Throwable fault) {
+        if (waiting != null && fault == null) {
+            waiting.complete(answer);
+        } else if (waiting != null) {
+            waiting.completeExceptionally(fault);
+        }
     }
 
     private Object handle(Route route, GatewayRequest request) {
         try {
-            if (request.answer.isDone()) {
-                throw HttpProblem.busy("the client has gone");
-            }
-            budgets.require(request.payer); // again: its earlier requests have been charged by now
+            requireBudget(route, request); // again: its earlier requests have been charged by now
             ChainPosition.requireMinHeight(ledger, request);
-            return route.worker() == Route.Worker.NONE
-                    ? route.handler().handle(request)
-                    : budgets.spend(request.payer, () -> route.handler().handle(request));
+            return route.handler().handle(request);
         } catch (Exception e) {
             throw HttpProblem.of(e);
         }

@@ -7,14 +7,12 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.tallystick.api.BlockRef;
@@ -38,7 +36,11 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * Each block must follow from the reader's {@link ChainPosition}, so no reader gets messages of two histories.
  */
 final class EventFeed {
-    private static final String TYPE = "text/event-stream";
+    static final String TYPE = "text/event-stream";
+
+    /** What it costs to write a piece, beside the time to make it. */
+    private static final double WRITE_MILLIS = 0.05;
+
     private static final int MAX_PIECE = 32 << 10;
     private static final int MAX_BLOCKS_A_PIECE = 32;
     private static final long MAX_CACHED_BYTES = 16 << 20;
@@ -47,9 +49,7 @@ final class EventFeed {
     private final Ledger ledger;
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
-    private final Executor thread;
-    private final int maxFollowers;
-    private final List<Object> payers = new ArrayList<>(); // one for each follower; on the server's thread
+    private final FairWorker worker;
     private final Map<String, Batch> cache = new LinkedHashMap<>(16, 0.75f, true);
     private long cachedBytes;
     private ChainPosition cachedHistory = ChainPosition.parse("0"); // all blocks in the cache lead to it
@@ -83,12 +83,11 @@ final class EventFeed {
         }
     }
 
-    EventFeed(Ledger ledger, NodeRuntime runtime, WorkBudgets budgets, int maxFollowers) {
+    EventFeed(Ledger ledger, NodeRuntime runtime, WorkBudgets budgets) {
         this.ledger = ledger;
         this.runtime = runtime;
         this.budgets = budgets;
-        this.maxFollowers = maxFollowers;
-        this.thread = runtime.serial("feed");
+        this.worker = new FairWorker("feed", runtime, budgets);
     }
 
     List<Route> routes() {
@@ -126,7 +125,7 @@ final class EventFeed {
         if (wait.equals("true")) {
             return wanted;
         }
-        return CompletableFuture.supplyAsync(() -> piece(wanted, wanted.from(), request.payer), thread)
+        return request.queue(worker, request.payer, () -> piece(wanted, wanted.from(), request.payer))
                 .thenApply(piece -> {
                     String retry = "retry: " + (isFollowedByMore(piece) ? 0 : 1_000) + "\n\n";
                     return new HttpAnswer(200, TYPE, Bytes.utf8(piece.text() + retry), false);
@@ -171,27 +170,24 @@ final class EventFeed {
     }
 
     /** On the server's thread. The follower begins when it is woken, and ends with its channel. */
-    Follower follow(Wanted wanted, Object payer, Channel channel, Supplier<CompletableFuture<Void>> access) {
-        int each = Math.max(1, maxFollowers / 5);
-        if (payers.size() >= maxFollowers || Collections.frequency(payers, payer) >= each) {
-            throw HttpProblem.busy("at most " + maxFollowers + " streams are open, and " + each + " for one client");
-        }
-        payers.add(payer);
-        channel.closeFuture().addListener(closed -> payers.remove(payer));
-        return new Follower(wanted, payer, channel, access);
+    Follower follow(
+            Wanted wanted,
+            GatewayRequest request,
+            Channel channel,
+            GatewayPlaces.Lease lease,
+            Supplier<CompletableFuture<Void>> access) {
+        return new Follower(wanted, request, channel, lease, access);
     }
 
     /** The messages from a position on, up to the size of a piece. On the feed's thread. */
-    private Piece piece(Wanted wanted, ChainPosition from, Object payer) {
-        long began = runtime.nanoTime();
+    private Piece piece(Wanted wanted, ChainPosition from, GatewayPayer payer) {
+        boolean hasBudget = budgets.allows(payer);
         BlockRef head = ledger.head();
         forgetLostBlocks(head);
         from.requireConsistentWith(head);
         ChainPosition next = from.seenHeight() == head.height() && from.index() == 0 ? ChainPosition.after(head) : from;
         StringBuilder out = new StringBuilder();
-        for (int blocks = 0;
-                blocks < MAX_BLOCKS_A_PIECE && out.length() < MAX_PIECE && budgets.allows(payer);
-                blocks++) {
+        for (int blocks = 0; blocks < MAX_BLOCKS_A_PIECE && out.length() < MAX_PIECE && hasBudget; blocks++) {
             Optional<Batch> batch =
                     next.height() > head.height() ? Optional.empty() : batch(wanted.kind(), next.height());
             if (batch.isEmpty()) {
@@ -199,7 +195,9 @@ final class EventFeed {
             }
             next = append(wanted, batch.get(), next, out);
         }
-        budgets.charge(payer, (runtime.nanoTime() - began) / 1e6 + out.length() / 256_000.0);
+        if (hasBudget) {
+            budgets.charge(payer, WRITE_MILLIS + out.length() / 256_000.0);
+        }
         out.append("id: ").append(next).append("\n\n"); // moves the client's position past what the filter left out
         return new Piece(out.toString(), next);
     }
@@ -294,16 +292,25 @@ final class EventFeed {
         long progressAt = runtime.nanoTime();
 
         private final Wanted wanted;
-        private final Object payer;
+        private final GatewayRequest request;
+        private final GatewayPayer payer;
         private final Channel channel;
+        private final GatewayPlaces.Lease lease;
         private final Supplier<CompletableFuture<Void>> access;
         private ChainPosition next;
         private long heartbeatAt = progressAt;
         private boolean busy;
 
-        private Follower(Wanted wanted, Object payer, Channel channel, Supplier<CompletableFuture<Void>> access) {
+        private Follower(
+                Wanted wanted,
+                GatewayRequest request,
+                Channel channel,
+                GatewayPlaces.Lease lease,
+                Supplier<CompletableFuture<Void>> access) {
             this.wanted = wanted;
-            this.payer = payer;
+            this.request = request;
+            this.payer = request.payer;
+            this.lease = lease;
             this.channel = channel;
             this.access = access;
             this.next = wanted.from();
@@ -319,24 +326,35 @@ final class EventFeed {
                 busy = true;
                 CompletableFuture.completedFuture(access)
                         .thenCompose(Supplier::get)
-                        .thenApplyAsync(allowed -> piece(wanted, next, payer), thread)
+                        .thenCompose(allowed -> request.queue(worker, payer, () -> piece(wanted, next, payer)))
                         .whenCompleteAsync(this::write, channel.eventLoop());
             }
         }
 
         private void write(Piece piece, Throwable fault) {
-            if (fault != null) {
-                String last = "event: problem\ndata: "
-                        + RecordJson.text(HttpProblem.of(fault).document()) + "\n\n";
+            if (!channel.isActive()) {
+                return;
+            }
+            try {
+                if (fault != null) {
+                    throw HttpProblem.of(fault);
+                }
+                send(piece);
+            } catch (HttpProblem problem) {
+                String last = "event: problem\ndata: " + RecordJson.text(problem.document()) + "\n\n";
                 channel.writeAndFlush(new DefaultLastHttpContent(
                                 Unpooled.wrappedBuffer(last.getBytes(StandardCharsets.UTF_8))))
                         .addListener(ChannelFutureListener.CLOSE);
-                return;
             }
+        }
+
+        private void send(Piece piece) {
+            byte[] bytes = piece.text().getBytes(StandardCharsets.UTF_8);
+            lease.holdBytes(bytes.length);
             next = piece.next();
-            channel.writeAndFlush(new DefaultHttpContent(
-                            Unpooled.wrappedBuffer(piece.text().getBytes(StandardCharsets.UTF_8))))
+            channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
                     .addListener(written -> {
+                        lease.holdBytes(0);
                         heartbeatAt = runtime.nanoTime() + HEARTBEAT_NANOS;
                         busy = !written.isSuccess();
                         if (isFollowedByMore(piece)) {

@@ -5,8 +5,9 @@ import java.time.Duration;
 /**
  * What clients may take from a gateway. {@code ledger-core/docs/http.md} also lists the limits that are fixed.
  *
- * @param connections open at once; a further one replaces one that is idle. Half of them may be streams
- * @param workMillis of reading a second for each reader, who can save up for 50 seconds; a request counts at least 1
+ * @param connections open at once; a further one replaces the oldest of the payer that has most. Half of them may be streams
+ * @param workMillis of work a second for each client, who can save up for 50 seconds; a request counts at least 1. The accounts
+ *     of an organisation together get 2.3 times as much, and all clients that have not signed in 4 times
  * @param timeout for a request to arrive, and for its answer; three times as long for a transaction to become final, an idle
  *     connection, and a client that does not read. At least 100 ms
  */

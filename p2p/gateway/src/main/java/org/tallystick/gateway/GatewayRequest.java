@@ -1,6 +1,7 @@
 package org.tallystick.gateway;
 
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.URI;
@@ -10,22 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** A request that has arrived whole. One thread at a time works on it. */
+/** A request, from its head on. One thread at a time works on it, but the server's thread can end it at any time. */
 final class GatewayRequest {
     final String method;
     final String path;
     final HttpHeaders headers;
-    final int size;
     /** The gateway's addresses that the client can have used; empty for a probe. */
     final List<URI> addresses;
 
-    final Object address;
+    /** The client's IP address, as a payer. */
+    final GatewayPayer address;
     /** Completes with an {@link HttpAnswer} or an {@link EventFeed.Wanted}. */
     final CompletableFuture<Object> answer = new CompletableFuture<>();
 
@@ -33,26 +36,60 @@ final class GatewayRequest {
 
     /** All zeros without a statement. */
     volatile AccountId reader = new AccountId(Hash.ZERO);
-    /** Whose budget it uses: the reader's if that has the role, else that of the address. */
-    volatile Object payer;
+    /** The address, until the reader has shown an account that pays for itself. */
+    volatile GatewayPayer payer;
+    /** Whether the payer had budget when the request was admitted. */
+    volatile boolean hadBudget;
+    /** The bytes of the body that have arrived. */
+    volatile int size;
 
     volatile String scope = "";
     /** The transaction that it submits, whose outcome is unknown when the time is over. */
     volatile Optional<Hash> transaction = Optional.empty();
+    /** Whether its transaction has become final by this request. */
+    volatile boolean madeFinal;
 
-    private byte[] body; // until it is parsed
+    private volatile byte[] body; // until it is parsed
+    private volatile Future<?> queued = CompletableFuture.completedFuture(null);
+    private volatile boolean ended;
 
-    GatewayRequest(HttpRequest head, byte[] body, List<URI> addresses, Object address) {
+    GatewayRequest(HttpRequest head, List<URI> addresses, GatewayPayer address) {
         QueryStringDecoder uri = new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, 64, true);
-        this.method = head.method().name().replace("HEAD", "GET");
+        this.method =
+                head.method().equals(HttpMethod.HEAD) ? "GET" : head.method().name();
         this.path = uri.rawPath();
         this.parameters = new HashMap<>(uri.parameters());
         this.headers = head.headers();
-        this.body = body;
-        this.size = body.length;
         this.addresses = addresses;
         this.address = address;
         this.payer = address;
+    }
+
+    void setBody(byte[] whole) {
+        body = whole;
+    }
+
+    /** Queues the next step of this request. It leaves the queue when the request ends. */
+    <T> CompletableFuture<T> queue(FairWorker worker, GatewayPayer atCostOf, Supplier<T> step) {
+        CompletableFuture<T> result = worker.submit(atCostOf, step);
+        queued = result;
+        if (ended) {
+            result.cancel(false);
+        }
+        return result;
+    }
+
+    /** The request has its answer, so it needs neither its body nor a step that still waits. */
+    void dropWork() {
+        body = null;
+        queued.cancel(false);
+    }
+
+    /** The answer has been written, or the connection is gone. */
+    void end() {
+        ended = true;
+        answer.cancel(false);
+        dropWork();
     }
 
     /** A part of the path. */
@@ -82,6 +119,9 @@ final class GatewayRequest {
         }
         byte[] once = body;
         body = null;
+        if (once == null) {
+            throw HttpProblem.busy("the client has gone");
+        }
         return once;
     }
 }

@@ -1,8 +1,10 @@
 package org.tallystick.gateway;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -16,16 +18,12 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,17 +35,19 @@ import org.tallystick.spi.transport.TransportException;
 /** The socket and the threads of a gateway. One thread owns all connections; it never waits for the node. */
 final class GatewayServer {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
-    private static final long MAX_BUFFERED = 32 << 20;
-    private static final int ALWAYS_BUFFERED = 16 << 10;
+    /** The kernel holds this much, or twice as much, for each client that does not read. */
+    private static final int SOCKET_BUFFER = 64 << 10;
 
     final HttpGateway.GatewaySettings settings;
     final Ledger ledger;
     final NodeRuntime runtime;
     final WorkBudgets budgets;
+    final GatewayPlaces places;
     final Dispatcher dispatcher;
     final EventFeed feed;
     final Addresses addresses;
     private final Set<HttpConnection> connections = new LinkedHashSet<>();
+    private final FairWorker handshakes;
     private final EventLoop loop;
     private volatile Thread thread;
 
@@ -60,7 +60,9 @@ final class GatewayServer {
         this.addresses = new Addresses(settings.addresses(), settings.origins());
         this.runtime = new SystemRuntime(name, (failed, thrown) -> {}, SystemRuntime.CLOCK, Duration.ofSeconds(1));
         this.budgets = new WorkBudgets(settings.limits().workMillis(), runtime::nanoTime);
-        this.feed = new EventFeed(ledger, runtime, budgets, settings.limits().connections() / 2);
+        this.feed = new EventFeed(ledger, runtime, budgets);
+        this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
+        this.handshakes = new FairWorker("handshakes", runtime, budgets);
         this.dispatcher = new Dispatcher(ledger, settings, runtime, budgets, feed);
         this.loop = newLoop(body -> {
             thread = new FastThreadLocalThread(body, name + "/io");
@@ -83,7 +85,8 @@ final class GatewayServer {
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
-                .childOption(ChannelOption.SO_SNDBUF, 256 << 10)
+                .childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER)
+                .childOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
@@ -111,63 +114,36 @@ final class GatewayServer {
 
     private void accept(Channel channel) {
         HttpConnection connection = new HttpConnection(this, channel);
-        if (settings.tls().isPresent() && !budgets.allows(connection.address)) {
-            channel.close();
-            return;
-        }
-        if (connections.size() >= settings.limits().connections() && !makeRoom(connection.address)) {
-            channel.close();
-            return;
-        }
+        channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(2_048, 2_048, InboundGate.MAX_READ));
         connections.add(connection);
         channel.closeFuture().addListener(closed -> connections.remove(connection));
-        channel.pipeline().addLast(connection.pace());
+        channel.pipeline().addLast(connection.gate);
         settings.tls().ifPresent(context -> {
-            budgets.charge(connection.address, 2);
             SSLEngine engine = context.createSSLEngine();
             engine.setUseClientMode(false);
             engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-            channel.pipeline().addLast(new SslHandler(engine));
+            channel.pipeline().addLast(new SslHandler(engine, step -> handshake(connection.peer(), channel, step)));
         });
         channel.pipeline()
                 .addLast(new HttpServerCodec(HttpConnection.MAX_HEAD, HttpConnection.MAX_HEAD, 64 << 10), connection);
     }
 
-    /** Closes a connection of the address that has most: the longest idle one, or for another address any. */
-    private boolean makeRoom(Object newcomer) {
-        List<HttpConnection> most = Collections.max(
-                connections.stream()
-                        .collect(Collectors.groupingBy(one -> one.address))
-                        .values(),
-                Comparator.comparingInt(List::size));
-        Optional<HttpConnection> victim = most.stream()
-                .filter(HttpConnection::isIdle)
-                .min(Comparator.comparingLong(one -> one.since))
-                .or(() -> most.stream()
-                        .skip(1)
-                        .filter(one -> !one.address.equals(newcomer))
-                        .findFirst());
-        victim.ifPresent(HttpConnection::close);
-        return victim.isPresent();
-    }
-
-    /** Whether a connection may hold a request or answer of a size in memory, beside what the others hold. */
-    boolean hasRoom(HttpConnection asking, int size) {
-        if (size <= ALWAYS_BUFFERED) {
+    /** The costly steps of TLS take turns on a thread of their own, so that they delay no connection that is open. */
+    private void handshake(GatewayPayer payer, Channel channel, Runnable step) {
+        CompletableFuture<Boolean> queued = handshakes.submit(payer, () -> {
+            step.run();
             return true;
-        }
-        Map<Boolean, Long> own = connections.stream()
-                .filter(one -> one != asking)
-                .collect(Collectors.partitioningBy(
-                        one -> one.address.equals(asking.address), Collectors.summingLong(one -> one.held)));
-        return own.get(true) <= MAX_BUFFERED / 8 && own.get(true) + own.get(false) + size <= MAX_BUFFERED;
+        });
+        ChannelFutureListener cancel = closed -> queued.cancel(false);
+        channel.closeFuture().addListener(cancel);
+        queued.thenRun(() -> channel.closeFuture().removeListener(cancel));
     }
 
     void close() {
         if (!loop.isShuttingDown()) { // Netty 4.2 can end a loop without closing its channels
             loop.submit(() -> {
                         listener.close();
-                        List.copyOf(connections).forEach(HttpConnection::close);
+                        List.copyOf(connections).forEach(HttpConnection::abort);
                     })
                     .awaitUninterruptibly(5, TimeUnit.SECONDS);
         }

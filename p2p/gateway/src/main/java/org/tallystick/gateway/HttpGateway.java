@@ -18,6 +18,7 @@ import javax.net.ssl.TrustManager;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerService;
+import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.LedgerException;
@@ -178,6 +179,18 @@ public final class HttpGateway implements LedgerService {
                                 limits,
                                 application))
                 .start());
+    }
+
+    /** Says when the connections, streams or memory of the gateway have been full in the last minute. */
+    @Override
+    public List<String> warnings() {
+        return server == null ? List.of() : server.places.warnings();
+    }
+
+    /** The places in use and the refusals, by tier; {@code ledger-core/docs/monitor.md} names them. */
+    @Override
+    public List<Metrics.Series> metrics() {
+        return server == null ? List.of() : server.places.metrics();
     }
 
     /** Closes all connections. A transaction that was submitted may still become final. */

@@ -16,7 +16,7 @@ final class HttpProblem extends RuntimeException {
     private static final Logger LOG = LoggerFactory.getLogger(HttpProblem.class);
 
     final int status;
-    private final String reason;
+    final String reason;
     private final transient Optional<Documents.NamedRecord> revert;
 
     HttpProblem(int status, String reason, String detail) {

@@ -1,149 +1,273 @@
 package org.tallystick.gateway;
 
+import java.net.URI;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryResult;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.gateway.GatewayPayer.Tier;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
-/** Decides who may read what. A decision holds for a second, so that is how long a revoked role or key lasts. Thread-safe. */
+/**
+ * Decides who may read what, and who pays. A decision holds for a second, so that is how long a revoked role or key lasts.
+ * Thread-safe.
+ */
 final class Readers {
-    private static final int MAX_DECISIONS = 2_000;
+    private static final int MAX_SESSIONS = 2_000;
+    private static final int MAX_SCOPES_A_SESSION = 16;
     private static final int MAX_SCOPE = 64;
+    private static final long DECISION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Ledger ledger;
     private final HttpGateway.GatewaySettings settings;
     private final LongSupplier nanoTime;
-    private final WorkBudgets budgets;
-    private final Executor thread;
+    private final FairWorker worker;
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
-    private final Map<List<?>, Decision> decisions = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<String, Session> sessions = new HashMap<>(); // guarded by this, as the next
+    /** The keys of the sessions. When they are too many, the payer that has most loses one. */
+    private final PayerTree<String> owners = new PayerTree<>();
 
-    /** A reader that has shown who it is, and whether it has the role. */
-    private record Known(AccountId account, boolean entitled) {}
+    private Governors governors; // only on the worker
 
-    private record Decision(long at, CompletableFuture<Known> reader) {
-        boolean wasEntitled() {
-            return reader.isDone()
-                    && !reader.isCompletedExceptionally()
-                    && reader.join().entitled();
-        }
-    }
+    /**
+     * A statement whose signatures are good.
+     *
+     * @param payer as of the last decision
+     * @param decisions by scope
+     */
+    private record Session(ReaderStatement statement, GatewayPayer payer, Map<String, Decision> decisions) {}
 
-    Readers(
-            Ledger ledger,
-            HttpGateway.GatewaySettings settings,
-            LongSupplier nanoTime,
-            WorkBudgets budgets,
-            Executor thread) {
+    /** @param payer empty for an account that costs nothing to make, for which its address pays */
+    private record Decision(long at, AccountId account, boolean entitled, Optional<GatewayPayer> payer) {}
+
+    private record Governors(Hash block, Set<AccountId> accounts) {}
+
+    Readers(Ledger ledger, HttpGateway.GatewaySettings settings, LongSupplier nanoTime, FairWorker worker) {
         this.ledger = ledger;
         this.settings = settings;
         this.nanoTime = nanoTime;
-        this.budgets = budgets;
-        this.thread = thread;
+        this.worker = worker;
     }
 
-    /** Completes when the request may go on, and notes its reader in it. Throws or fails with an {@link HttpProblem}. */
+    /** Completes when the request may go on, and notes its reader and payer in it. Throws or fails with an {@link HttpProblem}. */
     CompletableFuture<Void> authorize(GatewayRequest request) {
         String scope = request.scope;
         boolean open =
                 settings.publicScopes().stream().anyMatch(one -> one.isEmpty() || (scope + "/").startsWith(one + "/"));
         String header = request.headers.get("authorization");
         if (header == null) {
-            require(open, "NO_STATEMENT", "sign in: send a signed statement as Authorization: Bearer");
+            boolean needsCaller = request.path.startsWith(Route.APP);
+            require(open && !needsCaller, "NO_STATEMENT", "sign in: send a signed statement as Authorization: Bearer");
             return CompletableFuture.completedFuture(null);
         }
-        return decide(header, request).thenAccept(known -> {
-            request.reader = known.account();
-            request.payer = known.entitled() ? known.account() : request.address; // accounts cost nothing to make
-            if (!open && !known.entitled()) {
+        return decision(header, request).thenAccept(decision -> {
+            request.reader = decision.account();
+            request.payer = decision.payer().orElse(request.address);
+            if (!open && !decision.entitled()) {
                 throw new HttpProblem(
                         403,
                         "MissingRole",
-                        "account " + known.account() + " needs the role reader in the scope \"" + scope + "\"");
+                        "account " + decision.account() + " needs the role reader in the scope \"" + scope + "\"");
             }
         });
     }
 
-    private synchronized CompletableFuture<Known> decide(String header, GatewayRequest request) {
-        List<?> key = List.of(header, request.addresses, request.scope);
-        Decision last = decisions.get(key);
-        if (last == null || nanoTime.getAsLong() - last.at() > TimeUnit.SECONDS.toNanos(1)) {
-            if (last == null || !last.wasEntitled()) {
-                budgets.require(request.address);
-                budgets.charge(request.address, header.length() / 300.0);
-            }
-            last = new Decision(
-                    nanoTime.getAsLong(), CompletableFuture.supplyAsync(() -> check(header, request), thread));
-            decisions.put(key, last);
-            if (decisions.size() > MAX_DECISIONS) {
-                decisions.remove(decisions.keySet().iterator().next());
-            }
-        }
-        return last.reader();
+    /** Until a statement has been checked it only claims an account, so the first check is at the cost of the address. */
+    private CompletableFuture<Decision> decision(String header, GatewayRequest request) {
+        String key = request.addresses.stream().map(URI::toString).collect(Collectors.joining(" ", "", "\n")) + header;
+        Optional<Session> session = session(key);
+        return fresh(session, request.scope)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> request.queue(
+                        worker,
+                        session.map(Session::payer)
+                                .filter(payer -> payer.tier() != Tier.ANONYMOUS)
+                                .orElse(request.address),
+                        () -> decide(key, header, request)));
     }
 
-    private Known check(String header, GatewayRequest request) {
-        ReaderStatement statement = ReaderStatement.parse(header)
+    private synchronized Optional<Session> session(String key) {
+        return Optional.ofNullable(sessions.get(key));
+    }
+
+    private Optional<Decision> fresh(Optional<Session> session, String scope) {
+        return session.map(known -> known.decisions().get(scope))
+                .filter(decision -> nanoTime.getAsLong() - decision.at() <= DECISION_NANOS);
+    }
+
+    private Decision decide(String key, String header, GatewayRequest request) {
+        Optional<Session> session = session(key);
+        Optional<Decision> meanwhile = fresh(session, request.scope);
+        if (meanwhile.isPresent()) {
+            return meanwhile.get();
+        }
+        ReaderStatement statement = session.map(Session::statement)
+                .or(() -> ReaderStatement.parse(header))
                 .orElseThrow(() -> new HttpProblem(401, "MALFORMED", "expected Bearer ACCOUNT.UNTIL.KEY.SIGNATURE"));
+        Decision decision;
+        try {
+            requireInTime(statement);
+            if (session.isEmpty()) {
+                requireSigned(statement, request.addresses);
+            }
+            require(
+                    areKeysOf(statement.account(), statement.signatures()),
+                    "WRONG_SIGNERS",
+                    "these are not the present keys of account " + statement.account() + ", or too few");
+            decision = judge(statement.account(), request.scope);
+        } catch (HttpProblem ended) { // or an old statement could still cause work at the cost of its account
+            forget(key);
+            throw ended;
+        }
+        Map<String, Decision> decisions = new HashMap<>(session.map(Session::decisions)
+                .filter(earlier -> earlier.size() < MAX_SCOPES_A_SESSION)
+                .orElse(Map.of()));
+        decisions.put(request.scope, decision);
+        remember(key, new Session(statement, decision.payer().orElse(request.address), decisions));
+        return decision;
+    }
+
+    private synchronized void remember(String key, Session session) {
+        sessions.put(key, session);
+        owners.put(key, session.payer(), 1);
+        if (sessions.size() > MAX_SESSIONS) {
+            forget(owners.oldestOfLargest());
+        }
+    }
+
+    private synchronized void forget(String key) {
+        sessions.remove(key);
+        owners.remove(key);
+    }
+
+    private void requireInTime(ReaderStatement statement) {
         Instant now = ledger.now();
         require(now.isBefore(statement.until()), "EXPIRED", "the statement has ended; the time here is " + now);
         require(
                 !statement.until().isAfter(now.plus(ReaderStatement.MAX_VALIDITY)),
                 "VALID_TOO_LONG",
                 "a statement ends within 10 minutes; the time here is " + now);
+    }
+
+    private void requireSigned(ReaderStatement statement, List<URI> addresses) {
         List<String> audiences =
-                request.addresses.stream().map(Addresses::origin).distinct().toList();
+                addresses.stream().map(Addresses::origin).distinct().toList();
         require(
-                audiences.stream().anyMatch(audience -> isSignedFor(statement, audience)),
+                audiences.stream()
+                        .anyMatch(audience ->
+                                areValid(statement.signatures(), statement.message(ledger.chainId(), audience))),
                 "BAD_SIGNATURE",
                 "the statement is not signed for this ledger and "
                         + (audiences.isEmpty() ? "an address of this gateway" : String.join(" or ", audiences)));
-        AccountId account = statement.account();
-        Set<PublicKey> keys =
-                statement.signatures().stream().map(TransactionSignature::key).collect(Collectors.toSet());
-        boolean own =
-                AccountCodec.areKeysOf(account, ledger.state().keys(account).join(), keys);
-        require(own, "WRONG_SIGNERS", "these are not the present keys of account " + account + ", or too few");
-        return new Known(
-                account,
-                settings.readers().contains(account)
-                        || hasRole(account, request.scope, now)
-                        || ledger.governance()
-                                .status()
-                                .join()
-                                .flatMap(status -> status.governance().find(account))
-                                .isPresent());
     }
 
-    private boolean isSignedFor(ReaderStatement statement, String audience) {
-        byte[] message = statement.message(ledger.chainId(), audience);
-        return statement.signatures().stream().allMatch(one -> verifier.verify(one.key(), message, one.signature()));
+    private boolean areValid(List<TransactionSignature> signatures, byte[] message) {
+        return signatures.stream().allMatch(one -> verifier.verify(one.key(), message, one.signature()));
     }
 
-    private boolean hasRole(AccountId account, String scope, Instant now) {
-        if (scope.length() > MAX_SCOPE) {
-            return hasRole(account, scope.substring(0, scope.lastIndexOf('/')), now);
+    private boolean areKeysOf(AccountId account, List<TransactionSignature> signatures) {
+        Set<PublicKey> keys = signatures.stream().map(TransactionSignature::key).collect(Collectors.toSet());
+        return AccountCodec.areKeysOf(account, ledger.state().keys(account).join(), keys);
+    }
+
+    private Decision judge(AccountId account, String scope) {
+        long at = nanoTime.getAsLong();
+        if (isGovernor(account)) {
+            return new Decision(at, account, true, Optional.of(GatewayPayer.alone(Tier.RESERVED, account)));
         }
-        Query<?> role = new AccessContract.RequireRole(account, HttpGateway.ROLE, scope, Amount.ZERO, now);
+        boolean hasMembers = ledger.genesis().lists(MembersContract.ID);
+        Optional<String> organisation = hasMembers
+                ? ledger.query(new MembersContract.OrganisationOf(account)).join()
+                : Optional.empty();
+        boolean named = settings.readers().contains(account);
+        boolean entitled = named || hasRole(account, HttpGateway.ROLE, scope);
+        GatewayPayer payer = null;
+        if (organisation.isPresent() && hasRole(account, AccessContract.STOPPER, organisation.get())) {
+            payer = GatewayPayer.of(Tier.RESERVED, organisation.get(), account);
+        } else if (named || (entitled && !hasMembers)) {
+            payer = GatewayPayer.alone(Tier.MEMBER, account);
+        } else if (entitled || organisation.isPresent()) {
+            payer = GatewayPayer.of(Tier.MEMBER, organisation.orElse("/"), account); // no organisation has that name
+        }
+        return new Decision(at, account, entitled, Optional.ofNullable(payer));
+    }
+
+    /**
+     * Whether a transaction is a governor's call to the governance, or a stop by an account that may ask for it, and is signed by
+     * that account. Such a one is submitted also for a client without budget.
+     */
+    CompletableFuture<Boolean> isUrgent(EncodedTransaction signed, GatewayRequest request) {
+        Transaction body = signed.transaction().body();
+        List<TransactionSignature> signatures = signed.transaction().witnesses();
+        boolean governs = body.contract().equals(GovernanceContract.ID);
+        if (!governs && !body.contract().equals(AccessContract.ID)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return request.queue(
+                worker,
+                request.payer,
+                () -> (governs ? isGovernor(body.sender()) : isStopOfStopper(body))
+                        && areKeysOf(body.sender(), signatures)
+                        && areValid(signatures, TransactionCodec.signingMessage(ledger.chainId(), signed.id())));
+    }
+
+    private boolean isStopOfStopper(Transaction body) {
+        Optional<ContractRecords> access = ledger.records(AccessContract.ID);
+        try {
+            return access.isPresent()
+                    && access.get().call(body.call()) instanceof AccessContract.Stop stop
+                    && hasRole(
+                            body.sender(), AccessContract.STOPPER, stop.veto().organisation());
+        } catch (MalformedException e) {
+            return false;
+        }
+    }
+
+    private boolean isGovernor(AccountId account) {
+        Hash block = ledger.head().hash();
+        if (governors == null || !governors.block().equals(block)) {
+            governors = new Governors(
+                    block,
+                    ledger.governance().status().join().stream()
+                            .flatMap(status -> status.governance().governors().stream())
+                            .map(governor -> governor.account())
+                            .collect(Collectors.toSet()));
+        }
+        return governors.accounts().contains(account);
+    }
+
+    private boolean hasRole(AccountId account, String role, String scope) {
+        if (scope.length() > MAX_SCOPE) {
+            return hasRole(account, role, scope.substring(0, scope.lastIndexOf('/')));
+        }
+        Query<?> required = new AccessContract.RequireRole(account, role, scope, Amount.ZERO, ledger.now());
         return ledger.records(AccessContract.ID)
-                .filter(access -> ledger.query(access.id(), access.encode(role)).join() instanceof QueryResult.Answer)
+                .filter(access ->
+                        ledger.query(access.id(), access.encode(required)).join() instanceof QueryResult.Answer)
                 .isPresent();
     }
 

@@ -1,8 +1,6 @@
 package org.tallystick.gateway;
 
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
@@ -41,31 +40,43 @@ import org.tallystick.schema.ValueJson;
 /** Prepares and submits transactions. The gateway has no keys: it never signs. */
 final class TransactionRoutes {
     private static final long VALID_MS = 120_000;
-    private static final int MAX_PENDING = 5_000;
-    private static final int MAX_PENDING_EACH = 1_000;
-    private static final int FREE_BYTES = 8 << 10;
+    private static final String SUBMIT = "submit";
+    /** The JSON of a stop or a vote is smaller. */
+    private static final int MAX_URGENT_BYTES = 8 << 10;
 
     private final Ledger ledger;
     private final WorkBudgets budgets;
-    private final Set<Hash> pending = new HashSet<>(); // guarded by this, as what follows
-    private final Map<Object, Integer> pendingOf = new HashMap<>();
+    private final Readers readers;
+    /**
+     * The requests that wait, by the hash of their transaction with its signatures. A request leaves when it ends, whatever
+     * becomes of its transaction, so there is at most one for each connection.
+     */
+    private final Map<Hash, Waiter> waiting = new ConcurrentHashMap<>();
 
-    TransactionRoutes(Ledger ledger, WorkBudgets budgets) {
+    /** @param height of the last block when the request came */
+    private record Waiter(GatewayRequest request, Transaction body, long height) {}
+
+    TransactionRoutes(Ledger ledger, WorkBudgets budgets, Readers readers) {
         this.ledger = ledger;
         this.budgets = budgets;
+        this.readers = readers;
+    }
+
+    /** Whether a request submits a transaction that is small enough to be looked at for a client without budget. */
+    static boolean mayBeUrgent(Route route, GatewayRequest request) {
+        long announced = Long.parseLong(request.headers.get("content-length", "0"));
+        return route.id().equals(SUBMIT) && Math.max(announced, request.size) <= MAX_URGENT_BYTES;
     }
 
     List<Route> routes() {
         return List.of(
                 Route.of(
-                        "submit POST /v1/transactions",
+                        SUBMIT + " POST /v1/transactions",
                         Route.CLIENT,
                         Worker.NONE,
                         TransactionDocument.class,
                         "Submits a signed transaction and waits until it is final; sending it again is harmless",
-                        request -> request.size <= FREE_BYTES
-                                ? submit(request)
-                                : budgets.spend(request.payer, () -> submit(request))),
+                        this::submit),
                 Route.of(
                         "getLane GET /v1/accounts/{account}/lanes/{lane}",
                         Route.CLIENT,
@@ -115,60 +126,62 @@ final class TransactionRoutes {
                 Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id)));
     }
 
-    private Object submit(GatewayRequest request) throws MalformedException {
+    private static EncodedTransaction read(GatewayRequest request) throws MalformedException {
         Map<String, JsonNode> in = request.json().object(Set.of("body", "signatures"));
         SortedMap<PublicKey, Bytes> signatures = new TreeMap<>();
         for (JsonNode one : in.get("signatures").list(AccountRecord.MAX_KEYS)) {
-            TransactionSignature read = (TransactionSignature) ValueJson.read(FieldType.Basic.SIGNATURE, one);
-            signatures.put(read.key(), read.signature());
+            TransactionSignature witness = (TransactionSignature) ValueJson.read(FieldType.Basic.SIGNATURE, one);
+            signatures.put(witness.key(), witness.signature());
         }
         CanonicalWriter out = new CanonicalWriter(request.size / 2)
                 .raw(Bytes.fromHex(in.get("body").text()))
                 .u8(signatures.size());
         signatures.forEach((key, signature) -> out.publicKey(key).raw(signature));
-        EncodedTransaction signed = TransactionCodec.decode(out.toBytes());
-        if (!begin(signed.id(), request.payer)) {
-            return indeterminate(signed.id(), "it is pending");
-        }
-        request.transaction = Optional.of(signed.id());
-        long before = ledger.head().height();
-        return ledger.submit(signed.transaction())
-                .whenComplete((result, fault) -> end(signed.id(), request.payer))
-                .thenApply(result -> {
-                    if (result instanceof SubmitResult.Rejected rejected) {
-                        Rejection why = rejected.rejection();
-                        int status =
-                                why.reason() == Rejection.Reason.SEQUENCE_TAKEN ? 409 : why.isTransient() ? 503 : 422;
-                        throw new HttpProblem(status, why.reason().name(), why.message());
-                    } else if (result instanceof SubmitResult.Dropped dropped) {
-                        throw new HttpProblem(409, "DROPPED", dropped.reason());
-                    } else if (result instanceof SubmitResult.Indeterminate unknown) {
-                        return indeterminate(signed.id(), unknown.reason());
-                    }
-                    Receipt receipt = result.receiptOrThrow();
-                    if (receipt.height() <= before) { // a replay
-                        budgets.charge(request.payer, 5 + request.size / 16_000.0);
-                    }
-                    return new DocumentMaker(ledger)
-                            .transaction(signed.transaction().body(), receipt, Optional.empty());
-                });
+        return TransactionCodec.decode(out.toBytes());
     }
 
-    /** A request stays in memory until its transaction ends, also when the client has gone; so one waits for each. */
-    private synchronized boolean begin(Hash id, Object payer) {
-        if (pending.contains(id)) {
-            return false;
-        } else if (pending.size() == MAX_PENDING || pendingOf.getOrDefault(payer, 0) == MAX_PENDING_EACH) {
-            throw HttpProblem.busy(
-                    "at most " + MAX_PENDING + " transactions are pending, and " + MAX_PENDING_EACH + " of one client");
+    private CompletableFuture<Object> submit(GatewayRequest request) throws MalformedException {
+        EncodedTransaction signed = read(request);
+        if (request.hadBudget) {
+            return submit(signed, request);
         }
-        pendingOf.merge(payer, 1, Integer::sum);
-        return pending.add(id);
+        return readers.isUrgent(signed, request).thenCompose(urgent -> {
+            if (!urgent) {
+                throw budgets.exhausted();
+            }
+            return submit(signed, request);
+        });
     }
 
-    private synchronized void end(Hash id, Object payer) {
-        pending.remove(id);
-        pendingOf.compute(payer, (same, count) -> count == 1 ? null : count - 1);
+    private CompletableFuture<Object> submit(EncodedTransaction signed, GatewayRequest request) {
+        Hash id = signed.id();
+        Hash leaf = signed.leaf();
+        Waiter waiter =
+                new Waiter(request, signed.transaction().body(), ledger.head().height());
+        if (waiting.putIfAbsent(leaf, waiter) != null) {
+            return CompletableFuture.completedFuture(indeterminate(id, "it is pending"));
+        }
+        request.answer.whenComplete((answer, fault) -> waiting.remove(leaf, waiter));
+        request.transaction = Optional.of(id);
+        // The node keeps this callback until the transaction ends, so it refers to nothing but hashes.
+        return ledger.submit(signed.transaction()).thenApply(result -> answer(id, waiting.get(leaf), result));
+    }
+
+    private Object answer(Hash id, Waiter waiter, SubmitResult result) {
+        if (waiter == null) {
+            throw HttpProblem.busy("the client has gone");
+        } else if (result instanceof SubmitResult.Rejected rejected) {
+            Rejection why = rejected.rejection();
+            int status = why.reason() == Rejection.Reason.SEQUENCE_TAKEN ? 409 : why.isTransient() ? 503 : 422;
+            throw new HttpProblem(status, why.reason().name(), why.message());
+        } else if (result instanceof SubmitResult.Dropped dropped) {
+            throw new HttpProblem(409, "DROPPED", dropped.reason());
+        } else if (result instanceof SubmitResult.Indeterminate unknown) {
+            return indeterminate(id, unknown.reason());
+        }
+        Receipt receipt = result.receiptOrThrow();
+        waiter.request().madeFinal = receipt.height() > waiter.height(); // else it is a replay
+        return new DocumentMaker(ledger).transaction(waiter.body(), receipt, Optional.empty());
     }
 
     static HttpAnswer indeterminate(Hash id, String why) {

@@ -1,55 +1,115 @@
 package org.tallystick.gateway;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.tallystick.gateway.GatewayPayer.Tier;
 
-/** A token bucket of working time for each client. Work is charged afterwards, so a bucket can be in debt. Thread-safe. */
+/**
+ * Limits the working time of each client, group and tier. Work is charged afterwards. Thread-safe.
+ *
+ * <p>Each of them has a usage that fades with a time constant of 50 s. A client may go on while the weighted mean of its own
+ * usage and that of its groups and tier is below the allowance. So the allowance of a client shrinks as its groups get busy,
+ * which bounds their sum. But the heavy clients of a group reach the bound before a light one does, and cannot lock it out.
+ *
+ * <p>With equal weights an anonymous client gets one allowance, and all of them together four. A level above an account
+ * weighs half as much as the one below, so an organisation gets 7/3 allowances, and all members together seven.
+ */
 final class WorkBudgets {
-    private static final int MAX_CLIENTS = 10_000;
-    private static final long SAVED_NANOS = TimeUnit.SECONDS.toNanos(50);
+    private static final int MAX_NAMES_A_TIER = 20_000;
+    private static final double FADING_NANOS = (double) TimeUnit.SECONDS.toNanos(50);
+    /** The most that one charge adds to a group, in allowances: a single slow request must not stop its neighbours. */
+    private static final double MAX_GROUP_CHARGE = 0.1;
+    /** The most usage of a client, in allowances; it is back at one after 35 s. */
+    private static final double MAX_CLIENT_USAGE = 2;
+
+    private static final String WHOLE_TIER = "";
 
     private final int millisASecond;
     private final LongSupplier nanoTime;
-    private final Map<Object, Long> fullAt = new LinkedHashMap<>(16, 0.75f, true);
+    /** Forgets the least recently used name. A group is used whenever one of its clients is, so it outlasts them. */
+    private final Map<Tier, Map<String, Usage>> usages = new EnumMap<>(Tier.class);
+
+    private record Usage(double allowances, long at) {}
 
     WorkBudgets(int millisASecond, LongSupplier nanoTime) {
         this.millisASecond = millisASecond;
         this.nanoTime = nanoTime;
-    }
-
-    synchronized boolean allows(Object client) {
-        Long full = fullAt.get(client);
-        return full == null || full - nanoTime.getAsLong() < SAVED_NANOS;
-    }
-
-    void require(Object client) {
-        if (!allows(client)) {
-            throw new HttpProblem(
-                    429,
-                    "TOO_MANY_REQUESTS",
-                    "a client has " + millisASecond + " ms of work a second, and a request counts at least 1");
+        for (Tier tier : Tier.values()) {
+            usages.put(tier, new LinkedHashMap<>(16, 0.75f, true));
         }
     }
 
-    synchronized void charge(Object client, double millis) {
+    /** The client first, then its groups and its tier. */
+    private static List<String> namesOf(GatewayPayer payer) {
+        List<String> names = new ArrayList<>();
+        for (int i = payer.path().size() - 1; i >= 0; i--) {
+            names.add(payer.path().get(i));
+        }
+        names.add(WHOLE_TIER);
+        return names;
+    }
+
+    private double usageOf(Tier tier, String name, long now) {
+        Usage usage = usages.get(tier).get(name);
+        return usage == null ? 0 : usage.allowances() * Math.exp((usage.at() - now) / FADING_NANOS);
+    }
+
+    synchronized boolean allows(GatewayPayer payer) {
         long now = nanoTime.getAsLong();
-        long missing = Math.max(0, fullAt.getOrDefault(client, now) - now) + (long) (millis * 1e9 / millisASecond);
-        fullAt.put(client, now + Math.min(missing, 2 * SAVED_NANOS));
-        if (fullAt.size() > MAX_CLIENTS) {
-            fullAt.remove(fullAt.keySet().iterator().next());
+        List<String> names = namesOf(payer);
+        double excess = 0;
+        double weight = 1;
+        for (String name : names) {
+            excess += weight * (usageOf(payer.tier(), name, now) - 1);
+            weight *= payer.tier() == Tier.ANONYMOUS ? 1 : 0.5;
+        }
+        return excess < 0 && usageOf(payer.tier(), names.get(0), now) < 1;
+    }
+
+    void require(GatewayPayer payer) {
+        if (!allows(payer)) {
+            throw exhausted();
         }
     }
 
-    /** Does work at a client's cost. */
-    <T> T spend(Object client, Callable<T> work) throws Exception {
-        long began = nanoTime.getAsLong();
-        try {
-            return work.call();
-        } finally {
-            charge(client, (nanoTime.getAsLong() - began) / 1e6);
+    HttpProblem exhausted() {
+        return new HttpProblem(
+                429,
+                "TOO_MANY_REQUESTS",
+                "a client has " + millisASecond + " ms of work a second, less if its network or organisation is busy;"
+                        + " a request counts at least 1");
+    }
+
+    synchronized void charge(GatewayPayer payer, double millis) {
+        long now = nanoTime.getAsLong();
+        double allowances = millis / millisASecond / (FADING_NANOS / 1e9);
+        Map<String, Usage> ofTier = usages.get(payer.tier());
+        boolean isClient = true;
+        for (String name : namesOf(payer)) {
+            double before = usageOf(payer.tier(), name, now);
+            double after = isClient
+                    ? Math.min(before + allowances, MAX_CLIENT_USAGE)
+                    : before + Math.min(allowances, MAX_GROUP_CHARGE);
+            ofTier.put(name, new Usage(after, now));
+            isClient = false;
+        }
+        while (ofTier.size() > MAX_NAMES_A_TIER) {
+            ofTier.remove(ofTier.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * Charges for something that a client can cause without having budget, such as a refusal. Beyond the budget it is not
+     * counted, or one client could drive up the usage of its groups without bound.
+     */
+    synchronized void chargeWithinBudget(GatewayPayer payer, double millis) {
+        if (allows(payer)) {
+            charge(payer, millis);
         }
     }
 }

@@ -28,6 +28,7 @@ import org.tallystick.schema.ValueJson;
 class GatewayLimitsTest extends GatewayFixture {
     @Test
     void whatIsTooLargeOrNestedIsRejectedWithItsLimit() throws Exception {
+        gateway.publicScope("client");
         open();
         assertThat(status(raw("POST /v1/transactions HTTP/1.1\nHost: HOST\nContent-Length: 9999999\n\n")))
                 .isEqualTo("413");

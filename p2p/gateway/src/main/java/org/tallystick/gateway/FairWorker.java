@@ -1,0 +1,118 @@
+package org.tallystick.gateway;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * A thread that serves payers in turn and charges them for its time. Thread-safe.
+ *
+ * <p>It refuses nothing. A connection has one job here at most and cancels it when it ends, so the queue is as bounded as the
+ * connections. Some work must be done even for a payer without budget, because a governor may have the address of an
+ * attacker: a TLS handshake, or the check of a signature. All such jobs together get a fifth of the thread.
+ */
+final class FairWorker {
+    private static final int REST_FACTOR = 4;
+    private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final NodeRuntime runtime;
+    private final WorkBudgets budgets;
+    private final Executor thread;
+    private final PayerTree<Job<?>> paid = new PayerTree<>(); // guarded by this, as what follows
+    private final PayerTree<Job<?>> unpaid = new PayerTree<>();
+    private long unpaidFrom;
+    private boolean running;
+    private boolean alarmSet;
+
+    private static final class Job<T> {
+        final GatewayPayer payer;
+        final boolean isPaid;
+        final Supplier<T> work;
+        final CompletableFuture<T> result = new CompletableFuture<>();
+
+        Job(GatewayPayer payer, boolean isPaid, Supplier<T> work) {
+            this.payer = payer;
+            this.isPaid = isPaid;
+            this.work = work;
+        }
+    }
+
+    FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets) {
+        this.runtime = runtime;
+        this.budgets = budgets;
+        this.thread = runtime.serial(name);
+        this.unpaidFrom = runtime.nanoTime();
+    }
+
+    /** Queues work. Cancelling the result takes it out of the queue. */
+    synchronized <T> CompletableFuture<T> submit(GatewayPayer payer, Supplier<T> work) {
+        Job<T> job = new Job<>(payer, budgets.allows(payer), work);
+        (job.isPaid ? paid : unpaid).put(job, payer, 1);
+        job.result.whenComplete((value, fault) -> forget(job));
+        wake();
+        return job.result;
+    }
+
+    private synchronized void forget(Job<?> job) {
+        (job.isPaid ? paid : unpaid).remove(job);
+    }
+
+    private synchronized void wake() {
+        if (!running) {
+            running = true;
+            thread.execute(this::drain);
+        }
+    }
+
+    private void drain() {
+        for (Optional<Job<?>> job = next(); job.isPresent(); job = next()) {
+            run(job.get());
+        }
+    }
+
+    private synchronized Optional<Job<?>> next() {
+        long rest = unpaidFrom - runtime.nanoTime();
+        if (!unpaid.isEmpty() && rest <= 0) {
+            return Optional.of(unpaid.removeInTurn());
+        } else if (!paid.isEmpty()) {
+            return Optional.of(paid.removeInTurn());
+        }
+        if (!unpaid.isEmpty() && !alarmSet) {
+            alarmSet = true;
+            runtime.schedule(Duration.ofNanos(rest), this::alarm);
+        }
+        running = false;
+        return Optional.empty();
+    }
+
+    private synchronized void alarm() {
+        alarmSet = false;
+        wake();
+    }
+
+    private <T> void run(Job<T> job) {
+        boolean hasBudget = budgets.allows(job.payer);
+        long began = runtime.nanoTime();
+        CompletableFuture.supplyAsync(job.work, Runnable::run).whenComplete((value, fault) -> {
+            long nanos = runtime.nanoTime() - began;
+            if (hasBudget) {
+                budgets.charge(job.payer, nanos / 1e6);
+            } else {
+                restAfter(nanos);
+            }
+            if (fault == null) {
+                job.result.complete(value);
+            } else {
+                job.result.completeExceptionally(fault);
+            }
+        });
+    }
+
+    private synchronized void restAfter(long nanos) {
+        unpaidFrom = runtime.nanoTime() + Math.min(REST_FACTOR * nanos, MAX_REST_NANOS);
+    }
+}

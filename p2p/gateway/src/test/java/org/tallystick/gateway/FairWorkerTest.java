@@ -1,0 +1,74 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.gateway.PayerTreeTest.address;
+import static org.tallystick.gateway.PayerTreeTest.member;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.tallystick.spi.runtime.SystemRuntime;
+
+@Timeout(60)
+class FairWorkerTest {
+    private static final GatewayPayer HOSTILE = address("192.0.2.1");
+
+    private final SystemRuntime runtime = new SystemRuntime("test", (thread, thrown) -> {});
+    private final WorkBudgets budgets = new WorkBudgets(100_000, runtime::nanoTime);
+    private final FairWorker worker = new FairWorker("worker", runtime, budgets);
+    private final CompletableFuture<Void> go = new CompletableFuture<>();
+    private final List<String> done = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void occupyTheThread() {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        worker.submit(member("cuijk", 9), () -> {
+            begun.complete(null);
+            return go.join();
+        });
+        begun.join();
+    }
+
+    @AfterEach
+    void close() {
+        runtime.close();
+    }
+
+    private List<CompletableFuture<Boolean>> flood(int jobs) {
+        return IntStream.range(0, jobs)
+                .mapToObj(i -> worker.submit(HOSTILE, () -> done.add("hostile")))
+                .toList();
+    }
+
+    @Test
+    void aMemberWaitsForOneJobOfAFlood() {
+        flood(500);
+        CompletableFuture<Boolean> honest = worker.submit(member("assen", 1), () -> done.add("honest"));
+        go.complete(null);
+        honest.join();
+        assertThat(done.indexOf("honest")).isEqualTo(1);
+    }
+
+    @Test
+    void cancelledJobsDoNotRun() {
+        flood(10).forEach(job -> job.cancel(false));
+        CompletableFuture<Boolean> last = worker.submit(HOSTILE, () -> done.add("last"));
+        go.complete(null);
+        last.join();
+        assertThat(done).containsExactly("last");
+    }
+
+    @Test
+    void jobsWithoutBudgetAllRunInTheEnd() {
+        budgets.charge(HOSTILE, 1e12);
+        List<CompletableFuture<Boolean>> jobs = flood(20);
+        go.complete(null);
+        jobs.forEach(CompletableFuture::join);
+        assertThat(done).hasSize(20);
+    }
+}

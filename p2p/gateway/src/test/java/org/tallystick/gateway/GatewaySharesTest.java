@@ -1,0 +1,323 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.projection.Town.FAMILY;
+import static org.tallystick.projection.Town.MUNICIPALITY;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Metrics;
+import org.tallystick.codec.JsonText;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Transaction;
+import org.tallystick.projection.Grants;
+import org.tallystick.projection.Town;
+import org.tallystick.schema.ValueJson;
+
+/** No client can take the room of the others, and all room comes back. */
+class GatewaySharesTest extends GatewayFixture {
+    private static final Duration NEVER = Duration.ofMinutes(10);
+    private static final String HOSTILE = "127.6.6.6";
+    private static final String STREAM = "GET /v1/streams/blocks HTTP/1.1\nHost: HOST\n\n";
+    private static final String GENESIS = "GET /v1/genesis HTTP/1.1\nHost: HOST\n";
+
+    private final List<Socket> sockets = new ArrayList<>();
+
+    @AfterEach
+    void hangUp() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+        sockets.clear();
+    }
+
+    /** Connects from a loopback address, and sends a text as far as the gateway takes it. */
+    private Socket from(String address, String text) throws IOException {
+        Socket socket = new Socket();
+        sockets.add(socket);
+        socket.setReceiveBufferSize(4_096);
+        socket.setSoTimeout(60_000);
+        socket.bind(new InetSocketAddress(InetAddress.getByName(address), 0));
+        socket.connect(new InetSocketAddress("127.0.0.1", gateway.uri().getPort()));
+        String request = text.replace("HOST", gateway.uri().getAuthority()).replace("\n", "\r\n");
+        try {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+        } catch (SocketException cutOff) {
+            socket.close();
+        }
+        return socket;
+    }
+
+    private static String statusLeftOpen(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8).substring(9);
+    }
+
+    private static String postOf(String path, String headers, int length, String body) {
+        return "POST " + path + " HTTP/1.1\nHost: HOST\n" + headers + "Content-Type: application/json\nContent-Length: "
+                + length + "\n\n" + body;
+    }
+
+    private static String submission(String json) {
+        return postOf("/v1/transactions", "", json.length(), json);
+    }
+
+    private String signed(AccountId sender, PrivateKey key, int lane, long sequence, Call<?> call) {
+        ContractRecords records = ledger.records(call.getClass());
+        Transaction body = Transaction.builder(ledger.chainId(), sender)
+                .place(lane, sequence)
+                .validUntil(ledger.now().plusSeconds(600))
+                .call(records.id(), records.encode(call))
+                .build();
+        Object signature = ValueJson.scalar(
+                TransactionCodec.sign(body, List.of(key)).witnesses().get(0));
+        return JsonText.compact(
+                Map.of("body", TransactionCodec.encodeBody(body).toHex(), "signatures", List.of(signature)));
+    }
+
+    /** The sum of the gateway's figures that have a name and some labels. */
+    private long figure(String name, String... labels) {
+        return (long) ledger.operations().metrics().series().stream()
+                .filter(series -> series.family().equals("tallystick_gateway_" + name))
+                .filter(series -> series.labels().values().containsAll(List.of(labels)))
+                .mapToDouble(Metrics.Series::value)
+                .sum();
+    }
+
+    private static void eventually(Callable<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(5))
+                .atMost(Duration.ofSeconds(60))
+                .until(condition);
+    }
+
+    private void assertAllRoomComesBack() throws IOException {
+        hangUp();
+        eventually(() -> figure("places", "anonymous") == 0);
+    }
+
+    /** Uses up the budget of the hostile address, which must be small. */
+    private void exhaust() throws IOException {
+        String junk = "x".repeat(200_000);
+        String status = "";
+        while (!status.equals("429")) {
+            status = status(from(HOSTILE, submission(junk)));
+        }
+    }
+
+    @Test
+    void postsBehindASequenceGapHoldNoPlaceAfterTheClientHasHungUp() throws Exception {
+        gateway.limits(new GatewayLimits(20, 100_000, NEVER)).publicScope("client");
+        open();
+        for (int round = 0; round < 3; round++) {
+            for (int i = 0; i < 15; i++) {
+                int lane = 15 * round + i;
+                from(HOSTILE, submission(signed(Town.id(FAMILY), FAMILY, lane, 1, new Grants.Withdraw(1))));
+            }
+            int parked = 15 * (round + 1);
+            eventually(() -> ledger.operations().metrics().pending() == parked);
+            assertAllRoomComesBack();
+        }
+        String next = signed(Town.id(MUNICIPALITY), MUNICIPALITY, 0, 0, Town.grant(1, 1, ""));
+        assertThat(status(from(HOSTILE, submission(next)))).isEqualTo("200");
+    }
+
+    @Test
+    void aClientThatHungUpCanWaitForItsTransactionAgain() throws Exception {
+        gateway.publicScope("client");
+        open();
+        String early = submission(signed(Town.id(FAMILY), FAMILY, 0, 1, new Grants.Withdraw(1)));
+        from(HOSTILE, early);
+        eventually(() -> ledger.operations().metrics().pending() == 1);
+        assertAllRoomComesBack();
+        Socket again = from(HOSTILE, early);
+        post("/v1/transactions", signed(Town.id(FAMILY), FAMILY, 0, 0, new Grants.Withdraw(1)));
+        assertThat(status(again)).isEqualTo("200");
+    }
+
+    @Test
+    void aPostWithoutAKeyIsRefusedOnItsHeadAndGetsNoMemory() throws Exception {
+        gateway.limits(new GatewayLimits(1_000, 100_000, NEVER));
+        open();
+        for (int i = 0; i < 200; i++) {
+            Socket unfinished = from(HOSTILE, postOf("/v1/transactions", "", 290_000, "x".repeat(200_000)));
+            assertThat(statusLeftOpen(unfinished)).isEqualTo("401");
+        }
+        assertThat(figure("places", "bytes")).isZero();
+        assertThat(status(from(HOSTILE, postOf("/v1/transactions", "Expect: 100-continue\n", 290_000, ""))))
+                .isEqualTo("401");
+        assertThat(status(from(HOSTILE, "GET /tallystick.js HTTP/1.1\nHost: HOST\n\n")))
+                .isEqualTo("200");
+        assertAllRoomComesBack();
+    }
+
+    @Test
+    void unfinishedPostsInAPublicScopeGiveWayToOthers() throws Exception {
+        gateway.limits(new GatewayLimits(1_000, 100_000, NEVER)).publicScope("client");
+        open();
+        for (int i = 0; i < 170; i++) {
+            from("127.6." + i + ".1", postOf("/v1/transactions", "", 290_000, "x".repeat(200_000)));
+        }
+        eventually(() -> figure("displaced_total", "bytes") + figure("refusals_total", "BUSY") > 0);
+        assertThat(status(from(HOSTILE, "GET /tallystick.js HTTP/1.1\nHost: HOST\n\n")))
+                .isEqualTo("200");
+        assertThat(outcome(post("/v1/transactions", " ".repeat(290_000)))).isEqualTo("400 MALFORMED");
+        assertThat(figure("places", "bytes")).isLessThanOrEqualTo(figure("capacity", "bytes"));
+        assertThat(ledger.health().describe()).contains("bytes of the gateway were in use");
+        assertThat(get("/metrics").body()).contains("tallystick_gateway_places{resource=\"bytes\",tier=\"anonymous\"}");
+        assertAllRoomComesBack();
+    }
+
+    @Test
+    void noWayOfEndingAStreamLosesItsPlace() throws Exception {
+        gateway.limits(new GatewayLimits(10, 100_000, NEVER)).publicScope("");
+        open();
+        String head = STREAM.replace("GET", "HEAD");
+        for (String request : List.of(head, head + STREAM, head + head, STREAM + STREAM, STREAM + "GET /", STREAM)) {
+            assertThat(status(from(HOSTILE, request))).as(request).isEqualTo("200");
+            assertAllRoomComesBack();
+        }
+        assertThat(statusLeftOpen(from(HOSTILE, head))).isEqualTo("200");
+        assertThat(figure("places", "streams")).isZero();
+        from(HOSTILE, STREAM + "x".repeat(2_000_000));
+        assertAllRoomComesBack();
+    }
+
+    @Test
+    void whenAllStreamsAreTakenANetworkGivesOneToAGovernorAndOneToAnotherNetwork() throws Exception {
+        gateway.limits(new GatewayLimits(20, 100_000, NEVER)).publicScope("");
+        open();
+        for (int i = 1; i <= 10; i++) {
+            assertThat(statusLeftOpen(from("127.6.6." + i, STREAM))).isEqualTo("200");
+        }
+        assertThat(status(from("127.6.6.11", STREAM))).isEqualTo("503");
+        assertThat(statusLeftOpen(from("127.7.0.1", STREAM))).isEqualTo("200");
+        assertThat(statusLeftOpen(from(HOSTILE, STREAM.replace("\n\n", "\nAuthorization: Bearer " + token + "\n\n"))))
+                .isEqualTo("200");
+        assertThat(figure("displaced_total", "streams", "anonymous")).isEqualTo(2);
+        assertThat(figure("places", "streams", "reserved")).isEqualTo(1);
+    }
+
+    @Test
+    void waitingRequestsOnAllConnectionsLetAGovernorAndAProbeInFromTheSameAddress() throws Exception {
+        gateway.limits(new GatewayLimits(10, 100_000, NEVER)).publicScope("client");
+        open();
+        for (int lane = 0; lane < 10; lane++) {
+            from("127.0.0.1", submission(signed(Town.id(FAMILY), FAMILY, lane, 1, new Grants.Withdraw(1))));
+        }
+        eventually(() -> ledger.operations().metrics().pending() == 10);
+        assertThat(outcome(get("/v1/status"))).isEqualTo("200");
+        assertThat(status(from("127.0.0.1", "GET /health/ready HTTP/1.1\nHost: HOST\n\n")))
+                .isEqualTo("200");
+    }
+
+    @Test
+    void anAddressWithoutBudgetStillLetsAGovernorSignInAndUrgentCallsThrough() throws Exception {
+        gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope("client");
+        open();
+        AccountId stopper = Town.id(FAMILY);
+        AccessContract.Holder role = new AccessContract.Holder(AccessContract.STOPPER, stopper, "Town hall");
+        Town.decide(ledger, new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));
+        Call<?> stop = new AccessContract.Stop(
+                new AccessContract.Veto("grants", "Town hall"),
+                new AccessContract.Halt("", "leak", ledger.head().timestamp().plusSeconds(3_600)));
+        Call<?> proposal =
+                new GovernanceContract.Propose(ledger.governance().proposal(new AccessContract.Revoke(role)));
+        exhaust();
+
+        assertThat(status(from(HOSTILE, submission(signed(stopper, FAMILY, 9, 0, stop)))))
+                .isEqualTo("200");
+        assertThat(status(from(HOSTILE, submission(signed(Town.id(MUNICIPALITY), MUNICIPALITY, 9, 0, proposal)))))
+                .isEqualTo("200");
+        assertThat(status(from(HOSTILE, GENESIS + "Authorization: Bearer " + token + "\n\n")))
+                .isEqualTo("200");
+        assertThat(status(from(HOSTILE, "GET /tallystick.js HTTP/1.1\nHost: HOST\n\n")))
+                .isEqualTo("200");
+    }
+
+    @Test
+    void aForgedUrgentCallGainsNothing() throws Exception {
+        gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope("client");
+        open();
+        Call<?> proposal = new GovernanceContract.Propose(ledger.governance().proposal(Town.grant(1, 1, "")));
+        String forged = submission(signed(Town.id(MUNICIPALITY), FAMILY, 0, 0, proposal));
+        exhaust();
+        eventually(() -> status(from(HOSTILE, forged)).equals("429"));
+    }
+
+    @Test
+    void clientsOfATrustedProxyHaveTheirOwnSharesAndForgedHeadersGainNothing() throws Exception {
+        gateway.limits(new GatewayLimits(10, 100_000, NEVER)).publicScope("").trustedProxy("127.0.0.1");
+        open();
+        String forwarded = STREAM.replace("\n\n", "\nX-Forwarded-For: %s\n\n"); // each client may have one stream
+        assertThat(statusLeftOpen(from("127.0.0.1", forwarded.formatted("192.0.2.1"))))
+                .isEqualTo("200");
+        assertThat(statusLeftOpen(from("127.0.0.1", forwarded.formatted("192.0.2.2"))))
+                .isEqualTo("200");
+        assertThat(status(from("127.0.0.1", forwarded.formatted("192.0.2.3, 192.0.2.1"))))
+                .isEqualTo("503");
+        assertThat(statusLeftOpen(from(HOSTILE, forwarded.formatted("192.0.2.4"))))
+                .isEqualTo("200");
+        assertThat(status(from(HOSTILE, forwarded.formatted("192.0.2.5")))).isEqualTo("503");
+    }
+
+    @Test
+    void slowReadersOfFilesAndCallsThatAnApplicationKeepsLeaveRoom() throws Exception {
+        URL large = Files.writeString(directory.resolve("large"), "x".repeat(2 << 20))
+                .toUri()
+                .toURL();
+        CompletableFuture<Bytes> finished = new CompletableFuture<>();
+        gateway.limits(new GatewayLimits(1_000, 100_000, NEVER))
+                .publicScope("client")
+                .application(new WebApplication() {
+                    @Override
+                    public Map<String, URL> files() {
+                        return Map.of("large.csv", large);
+                    }
+
+                    @Override
+                    public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+                        return operation.equals("slow") ? finished : CompletableFuture.completedFuture(Bytes.EMPTY);
+                    }
+                });
+        open();
+        for (int i = 0; i < 40; i++) {
+            assertThat(statusLeftOpen(from(HOSTILE, "GET /app/large.csv HTTP/1.1\nHost: HOST\n\n")))
+                    .isEqualTo("200");
+        }
+        Socket reading = from(HOSTILE, "GET /app/large.csv HTTP/1.1\nHost: HOST\nConnection: close\n\n");
+        assertThat(reading.getInputStream().readAllBytes().length).isGreaterThan(2 << 20);
+
+        String stranger = "Authorization: Bearer " + statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY) + "\n";
+        String slow = postOf("/app/slow", stranger, 3 << 20, "1".repeat(3 << 20));
+        for (int i = 0; i < 5; i++) {
+            from(HOSTILE, slow);
+        }
+        eventually(() -> figure("refusals_total", "BUSY") == 1);
+        assertAllRoomComesBack();
+        assertThat(status(from(HOSTILE, slow))).as("hanging up frees nothing").isEqualTo("503");
+        assertThat(status(from("127.7.0.1", slow.replace("slow", "fast")))).isEqualTo("200");
+        finished.complete(Bytes.EMPTY);
+        assertThat(status(from(HOSTILE, slow))).isEqualTo("200");
+    }
+}
