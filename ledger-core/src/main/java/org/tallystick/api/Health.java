@@ -34,7 +34,8 @@ public sealed interface Health {
      * @param clock what is wrong with a clock, if the host's differs from the ledger's time by more than 5 s
      * @param lacks versions that the governors have released and this node does not have; it stops when one comes into force
      * @param projection its lag, when it has failed or has been behind for 5 s
-     * @param services the {@linkplain LedgerService#warnings() warnings} of its services, such as the gateway
+     * @param services the warnings about calls that it has rejected lately for lack of room, and the
+     *     {@linkplain LedgerService#warnings() warnings} of its services, such as the gateway
      */
     record Running(
             Role role,

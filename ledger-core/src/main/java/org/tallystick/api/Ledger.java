@@ -12,6 +12,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.members.Payer;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -22,6 +23,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.spi.transport.PeerInfo;
 
 /**
@@ -174,6 +176,15 @@ public interface Ledger extends AutoCloseable {
      * @param lane from 0 to 65,535
      */
     CompletableFuture<Long> nextSequence(AccountId account, int lane);
+
+    /**
+     * Who would pay for a transaction now, and so whose room it takes. For services that share room of their own by payer.
+     * Only the signatures show that a transaction is its sender's, and this does not check them. Reads a few state entries
+     * on the caller's thread, as {@link #submit} does.
+     *
+     * @throws org.tallystick.spi.storage.StorageException when the store cannot be read
+     */
+    Payer payerOf(Transaction body);
 
     /**
      * Delivers every final block from a height on, each once and in order. See {@link BlockListener} for threads. To resume

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 
 /**
  * The figures of a node at one moment. Counts and durations begin when the node is opened.
@@ -23,6 +24,8 @@ import java.util.function.ToLongFunction;
  * @param sync of each commit of final blocks to the disk
  * @param storeBytes on the disk; 0 while the store is unavailable
  * @param services the {@linkplain LedgerService#metrics() figures} of its services, such as the gateway
+ * @param quotas of all organisations, as of the last final block; none on a ledger without members
+ * @param rejected submissions to this node, by reason; reasons that never occurred are left out
  * @param projection what the projection lacks, if the node has one
  * @param attachments what the node holds, if it has a store for them
  */
@@ -40,6 +43,8 @@ public record Metrics(
         Durations execution,
         Durations sync,
         long storeBytes,
+        List<QuotaUse> quotas,
+        Map<Rejection.Reason, Long> rejected,
         List<Series> services,
         Optional<Projection.Lag> projection,
         Optional<LedgerAttachments.AttachmentUsage> attachments) {
@@ -116,6 +121,7 @@ public record Metrics(
         histogram(all, "verification", "Time to verify a batch of signatures", verification);
         histogram(all, "execution", "Time to execute a block", execution);
         histogram(all, "sync", "Time to commit final blocks to the disk", sync);
+        shares(all);
         attachments.ifPresent(usage -> attachments(all, usage));
         projection.ifPresent(lag -> {
             all.add(one("projection_lag_blocks", "Final blocks that the database lacks", lag.blocks()));
@@ -132,6 +138,33 @@ public record Metrics(
         });
         all.addAll(services);
         return all;
+    }
+
+    private void shares(List<Series> all) {
+        for (Rejection.Reason reason : Rejection.Reason.values()) {
+            all.add(one(
+                    "rejections_total",
+                    "Submissions that this node rejected",
+                    Map.of("reason", reason.name()),
+                    rejected.getOrDefault(reason, 0L)));
+        }
+        eachQuota(
+                all,
+                "quota_daily_bytes",
+                "Bytes that the organisation may use a day",
+                use -> use.quota().bytesPerDay());
+        eachQuota(all, "quota_daily_used_bytes", "Bytes used and not refilled yet", QuotaUse::bytesUsed);
+        eachQuota(
+                all,
+                "quota_state_bytes",
+                "Bytes of state that the organisation may use",
+                use -> use.quota().stateBytes());
+        eachQuota(all, "quota_state_used_bytes", "Bytes of state that its calls have added", QuotaUse::stateUsed);
+    }
+
+    private void eachQuota(List<Series> all, String name, String help, ToLongFunction<QuotaUse> figure) {
+        quotas.forEach(
+                use -> all.add(one(name, help, Map.of("organisation", use.organisation()), figure.applyAsLong(use))));
     }
 
     private void each(List<Series> all, String name, String help, ToLongFunction<Participation> figure) {

@@ -46,10 +46,12 @@ public record Rejection(Reason reason, String message) {
         /** The node is overloaded; retry later. */
         BUSY,
         /** The node accepts no transactions in its current state; see {@link Ledger#health()}. */
-        NOT_RUNNING
+        NOT_RUNNING,
+        /** The sender's organisation, or the sender itself, has used up its quota; that refills in the course of a day. */
+        QUOTA_EXCEEDED
     }
 
-    /** Whether the same transaction may be accepted later. */
+    /** Whether the same transaction may be accepted within seconds, so that a retry makes sense. */
     public boolean isTransient() {
         return switch (reason) {
             case POOL_FULL, SENDER_LIMIT, BUSY, NOT_RUNNING, SEQUENCE_TOO_HIGH, SEQUENCE_TAKEN -> true;

@@ -225,6 +225,12 @@ public final class ContractRecords {
         return (Reason) find(reasons, reverted.code()).decode(reverted.values());
     }
 
+    /** The outcome of a call that this contract reverts with one of its reasons. */
+    public Outcome.Reverted reverted(Reason reason) {
+        ContractRevert revert = encode(new ContractRevert(reason));
+        return new Outcome.Reverted(id, revert.code(), revert.values());
+    }
+
     ContractRevert encode(ContractRevert revert) {
         Bytes values = revert.reason()
                 .map(reason -> known(reasons, classes.nameOf(reason)).encode(reason))

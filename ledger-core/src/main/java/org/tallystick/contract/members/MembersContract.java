@@ -13,7 +13,6 @@ import org.tallystick.contract.Membership;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.SystemContext;
@@ -39,7 +38,7 @@ import org.tallystick.model.ValidatorSet;
  * <p>Its calls need the role {@link #GATEKEEPER}: for everywhere to admit or remove an organisation, else for the
  * organisation. The governors can make each of them in a proposal.
  */
-public final class MembersContract extends RecordContract {
+public final class MembersContract extends QuotaRecords {
     /** The name under which a genesis lists it. */
     public static final ContractId ID = Genesis.MEMBERS_CONTRACT;
 
@@ -155,6 +154,8 @@ public final class MembersContract extends RecordContract {
     final StateMap<Long, String> names = lookup("names", Long.class, String.class);
     final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
     final StateMap<AccountId, Long> removals = lookup("removals", AccountId.class, Long.class);
+    final StateMap<Payer, Budget> budgets = lookup("budgets", Payer.class, Budget.class);
+    final StateValue<Quota> defaultQuota = value("defaultQuota", Quota.class);
 
     /** Without state of its own. */
     public MembersContract() {
@@ -165,6 +166,15 @@ public final class MembersContract extends RecordContract {
         act(RemoveNode.class, (call, context) -> setNode(context, call.organisation(), call.node(), false));
         act(AdmitAccount.class, (call, context) -> setAccount(context, call.organisation(), call.account(), true));
         act(RemoveAccount.class, (call, context) -> setAccount(context, call.organisation(), call.account(), false));
+        act(SetDefaultQuota.class, this::setDefaultQuota);
+        act(SetQuota.class, this::setQuota);
+        act(SetAccountQuota.class, this::setAccountQuota);
+        query(AllQuotas.class, (all, state) -> QuotaState.all(state));
+        query(
+                QuotaOf.class,
+                (of, state) -> MembersState.organisationOf(state, of.account())
+                        .map(name -> QuotaState.of(state, Payer.of(name), of.account()))
+                        .orElse(List.of()));
         query(AllMembers.class, (all, state) -> MembersState.directory(state));
         query(OrganisationOf.class, (of, state) -> MembersState.organisationOf(state, of.account()));
         query(RequireQuorum.class, (ask, state) -> {
@@ -260,6 +270,33 @@ public final class MembersContract extends RecordContract {
             accounts.remove(context, account);
         }
         context.emit(new AccountChanged(name, account, admitted));
+    }
+
+    private void setDefaultQuota(SetDefaultQuota call, CallContext context) throws ContractRevert {
+        require(byGovernors(context), new QuotaNeedsGovernors());
+        defaultQuota.set(context, call.quota());
+        context.emit(new QuotaSet(Optional.empty(), Optional.of(call.quota())));
+    }
+
+    private void setQuota(SetQuota call, CallContext context) throws ContractRevert {
+        require(byGovernors(context), new QuotaNeedsGovernors());
+        Payer payer = Payer.of(
+                find(MembersState.directory(context), call.organisation()).name());
+        budgets.update(context, payer, Budget.UNUSED, budget -> budget.withQuota(call.quota()));
+        context.emit(new QuotaSet(Optional.of(payer), call.quota()));
+    }
+
+    private void setAccountQuota(SetAccountQuota call, CallContext context) throws ContractRevert {
+        String name = find(MembersState.directory(context), call.organisation()).name();
+        requireGatekeeper(context, name);
+        Payer payer = new Payer(Payer.Purpose.CALLS, name, call.account());
+        if (call.account().isPresent()) {
+            requireOwn(MembersState.organisationOf(context, call.account().get()), name, byGovernors(context));
+            budgets.update(context, payer, Budget.UNUSED, budget -> budget.withQuota(call.quota()));
+        } else {
+            budgets.update(context, payer, Budget.UNUSED, budget -> budget.withEachAccount(call.quota()));
+        }
+        context.emit(new AccountQuotaSet(name, call.account(), call.quota()));
     }
 
     /** The governors may remove what is gone: else a gatekeeper could make their proposal revert by being first. */

@@ -11,6 +11,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
@@ -65,6 +66,14 @@ public final class MembersState {
         boolean removedWithOrganisation = number.isPresent() && organisation.isEmpty();
         long counted = TABLES.removals.get(state, account).orElse(0L);
         return new Membership(organisation, removedWithOrganisation ? counted + 1 : counted);
+    }
+
+    /** The account whose admission stands under a key of the contract's state. */
+    public static Optional<AccountId> accountOf(Bytes key) {
+        return key.size() == 1 + Hash.SIZE
+                ? Optional.of(new AccountId(Hash.of(key, 1)))
+                        .filter(id -> TABLES.accounts.stateKey(id).equals(key))
+                : Optional.empty();
     }
 
     /** Reverts with {@link MembersContract.QuorumLost} unless a quorum of the validators has admitted nodes. */

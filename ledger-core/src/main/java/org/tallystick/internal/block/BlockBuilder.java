@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import org.tallystick.codec.BlockCodec;
 import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.internal.block.BlockShares.Resources;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CarriedContracts;
@@ -27,7 +28,7 @@ import org.tallystick.model.ValidatorSet;
 /**
  * Makes new blocks from the mempool. For one thread.
  *
- * @param leaveOut receives transactions that this node cannot execute, and the reason
+ * @param leaveOut receives transactions that this node cannot execute or that are over their quota, and the reason
  * @param keys the voting keys that it holds
  * @param nanoTime the node's clock
  */
@@ -35,7 +36,7 @@ public record BlockBuilder(
         Hash chainId,
         CarriedContracts contracts,
         Mempool mempool,
-        BiConsumer<Hash, String> leaveOut,
+        BiConsumer<Hash, Violation> leaveOut,
         NodeId self,
         Set<PublicKey> keys,
         LongSupplier nanoTime) {
@@ -43,6 +44,17 @@ public record BlockBuilder(
     private static final int LOOK_AHEAD = 4;
 
     private static final long MAX_TRIAL_MS = 20;
+
+    /**
+     * While payers compete, one may take a whole block more than the others once in this time. Without such a limit it
+     * would fill all the room that they leave, and each of their calls would wait for several full blocks.
+     */
+    private static final double MS_FOR_A_BLOCK_OF_LEAD = 2_000;
+
+    /** The least lead, as a part of a block, so that fast blocks stay worth their fixed cost. */
+    private static final double MIN_LEAD = 1.0 / 128;
+
+    private static final double ANY_LEAD = Double.POSITIVE_INFINITY;
 
     public BlockBuilder {
         keys = Set.copyOf(keys);
@@ -63,11 +75,15 @@ public record BlockBuilder(
         }
         long timestamp = Math.max(now, parent.header().timestamp() + 1);
         Execution execution = new Execution(contracts.executing(parent), parent, timestamp);
+        List<List<EncodedTransaction>> byPayer =
+                mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
+        double lead = Math.max(MIN_LEAD, (timestamp - parent.header().timestamp()) / MS_FOR_A_BLOCK_OF_LEAD);
         List<EncodedTransaction> picked = pick(
                 execution,
                 config.parameters(),
                 config.parameters().viewTimeoutMs() / 2, // others wait for a leader no longer, and execute this too
-                mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions()));
+                byPayer,
+                byPayer.size() > 1 || mempool.isContended() ? lead : ANY_LEAD);
         if (picked.isEmpty() && !evenIfEmpty) {
             return Optional.empty();
         }
@@ -106,38 +122,50 @@ public record BlockBuilder(
                 contracts.executing(parent),
                 parent,
                 Math.max(now, parent.header().timestamp() + 1));
-        pick(execution, parent.outlook().config().parameters(), MAX_TRIAL_MS, lanes);
+        pick(execution, parent.outlook().config().parameters(), MAX_TRIAL_MS, lanes, ANY_LEAD);
     }
 
-    /** Executes what fits, and leaves out for good what this node cannot execute; the first of all takes its time. */
+    /** Executes what fits, and leaves out what this node cannot execute; the first of all takes its time. */
     private List<EncodedTransaction> pick(
-            Execution execution, Parameters parameters, long millis, List<List<EncodedTransaction>> lanes) {
-        long end = nanoTime.getAsLong() + millis * 1_000_000;
+            Execution execution,
+            Parameters parameters,
+            long millis,
+            List<List<EncodedTransaction>> byPayer,
+            double maxLead) {
+        Resources limit = new Resources(
+                parameters.maxBlockTransactions(),
+                parameters.maxBlockBytes(),
+                execution.unitLimit(),
+                millis * 1_000_000);
+        BlockShares shares = new BlockShares(byPayer, limit, maxLead);
         List<EncodedTransaction> picked = new ArrayList<>();
+        long began = nanoTime.getAsLong();
+        long now = began;
         boolean begun = false;
         long bytes = 0;
-        for (List<EncodedTransaction> lane : lanes) {
-            for (EncodedTransaction transaction : lane) {
-                long withThis = bytes + transaction.bytes().size();
-                if (picked.size() == parameters.maxBlockTransactions()
-                        || withThis > parameters.maxBlockBytes()
-                        || (begun && nanoTime.getAsLong() - end > 0)) {
-                    return picked;
-                }
-                Optional<Violation> violation = execution.add(transaction);
-                if (violation.isEmpty()) {
-                    picked.add(transaction);
-                    bytes = withThis;
-                    begun = true;
-                } else if (violation.get() instanceof Violation.BlockFull) {
-                    return picked;
-                } else if (violation.get() instanceof Violation.ContractError error) {
-                    leaveOut.accept(transaction.id(), error.message());
-                    begun = true;
-                    break;
-                } else if (!(violation.get() instanceof Violation.SequenceUsed)) {
-                    break; // what follows in the lane cannot be next either
-                }
+        for (EncodedTransaction transaction = shares.next(); transaction != null; transaction = shares.next()) {
+            if (picked.size() == limit.transactions() || (begun && now - began > limit.nanos())) {
+                break;
+            }
+            if (bytes + transaction.size() > limit.bytes()) {
+                shares.skipPayer();
+                continue;
+            }
+            long unitsBefore = execution.unitsUsed();
+            long before = now;
+            Violation violation = execution.add(transaction).orElse(null);
+            now = nanoTime.getAsLong();
+            if (violation == null) {
+                picked.add(transaction);
+                bytes += transaction.size();
+                begun = true;
+                shares.charge(new Resources(1, transaction.size(), execution.unitsUsed() - unitsBefore, now - before));
+            } else if (violation instanceof Violation.BlockFull) {
+                break;
+            } else if (violation instanceof Violation.ContractError || violation instanceof Violation.OverQuota) {
+                leaveOut.accept(transaction.id(), violation);
+                begun = true;
+                shares.charge(new Resources(0, 0, 0, now - before));
             }
         }
         return picked;

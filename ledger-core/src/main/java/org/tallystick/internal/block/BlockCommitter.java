@@ -15,6 +15,8 @@ import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.members.QuotaState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
@@ -36,6 +38,10 @@ import org.tallystick.spi.consensus.EngineEvent;
 /** Commits final blocks to disk, then informs all listeners. On the ledger thread, but for what says otherwise. */
 public final class BlockCommitter {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
+
+    /** The contracts, beside members, whose state decides on exemptions from admission. */
+    private static final Set<String> GRANT_EXEMPTIONS =
+            Set.of(GovernanceContract.ID.name(), RegistryContract.ID.name(), AccountsContract.ID.name());
 
     /** Newly final blocks, oldest first, with the certificate of the last. */
     public record Step(List<BlockState> blocks, Bytes certificate) {
@@ -96,6 +102,7 @@ public final class BlockCommitter {
         mempool.dropUnfit(intake::stillFits) // epochs may have ended meanwhile
                 .forEach(this::drop);
         mempool.dropForeign(account -> true, head).forEach(this::drop);
+        intake.dropOverQuota();
         tree.prune(head).forEach(given -> intake.takeBack(given.transactions()));
         intake.tellWork();
         engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), snapshot.certificate(), head.outlook()));
@@ -135,6 +142,7 @@ public final class BlockCommitter {
         if (!last.configHash().equals(last.nextConfigHash())) { // an epoch has ended
             mempool.dropUnfit(intake::stillFits).forEach(this::drop);
         }
+        intake.dropOverQuota();
         intake.tellWork(); // first, or the engine would ask for a block of what is final
         engine.accept(new EngineEvent.Finalized(
                 step.last().header(),
@@ -144,28 +152,34 @@ public final class BlockCommitter {
         listeners.forEach(listener -> listener.accept(step));
     }
 
-    /** Looks again at the senders whose keys have changed, and at all when one may have lost its right to write. */
+    /**
+     * Looks again at the senders that may have lost their right to write. Only the removal of an organisation makes it
+     * look at all: else a member could have the whole mempool checked with every block.
+     */
     private void dropForeign(Step step) {
         Set<AccountId> changed = new HashSet<>();
         boolean all = false;
+        boolean exemptions = false;
         for (BlockState block : step.blocks()) {
             for (Map.Entry<HashedKey, Optional<Bytes>> change : block.changes().entrySet()) {
                 StateKey key = change.getKey().key();
                 StateKeys.accountOf(key.space(), key.key()).ifPresent(changed::add);
-                all |= key.space().equals(GovernanceContract.ID.name())
-                        || key.space().equals(RegistryContract.ID.name())
-                        || (change.getValue().isEmpty()
-                                && (key.space().equals(MembersContract.ID.name())
-                                        || key.space().equals(AccountsContract.ID.name())));
+                boolean ofMembers = key.space().equals(MembersContract.ID.name()) && !QuotaState.isBudget(key.key());
+                if (ofMembers && change.getValue().isEmpty()) {
+                    Optional<AccountId> removed = MembersState.accountOf(key.key());
+                    removed.ifPresent(changed::add);
+                    all |= removed.isEmpty();
+                }
+                exemptions |= ofMembers || GRANT_EXEMPTIONS.contains(key.space());
             }
         }
-        if (all || !changed.isEmpty()) {
+        if (all || exemptions || !changed.isEmpty()) {
             mempool.dropForeign(all ? account -> true : changed::contains, step.last())
                     .forEach(this::drop);
         }
     }
 
     private void drop(Mempool.Dropped dropped) {
-        submissions.drop(dropped.transaction().id(), dropped.reason());
+        submissions.drop(dropped);
     }
 }

@@ -56,6 +56,9 @@ public final class AccountValidator {
         /** Its sender may not write. */
         record NotAdmitted(String message) implements Violation {}
 
+        /** The quota of its payer does not cover it. */
+        record OverQuota(String message) implements Violation {}
+
         /** It is signed by the wrong keys. */
         record WrongSigners(String message) implements Violation {}
     }

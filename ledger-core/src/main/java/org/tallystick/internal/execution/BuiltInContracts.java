@@ -16,9 +16,10 @@ public final class BuiltInContracts {
     static final AccessContract ACCESS = new AccessContract();
     static final AccountsContract ACCOUNTS = new AccountsContract();
     static final AttachmentsContract ATTACHMENTS = new AttachmentsContract();
+    static final MembersContract MEMBERS = new MembersContract();
 
     private static final List<RecordContract> SHARED =
-            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, new MembersContract(), new RegistryContract(), new TokenContract());
+            List.of(ACCESS, ACCOUNTS, ATTACHMENTS, MEMBERS, new RegistryContract(), new TokenContract());
 
     private BuiltInContracts() {}
 

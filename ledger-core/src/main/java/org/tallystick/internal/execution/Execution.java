@@ -58,6 +58,7 @@ public final class Execution {
 
     private final ContractSet contracts;
     private final AccountValidator rules;
+    private final Payers payers;
     private final BlockState parent;
     private final long height;
     private final long timestamp;
@@ -74,6 +75,7 @@ public final class Execution {
         Parameters parameters = parent.outlook().config().parameters();
         this.contracts = contracts;
         this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
+        this.payers = new Payers(() -> contracts, contracts.has(MembersContract.ID));
         this.parent = parent;
         this.height = parent.height() + 1;
         long each = parameters.maxResourceLimit();
@@ -108,6 +110,15 @@ public final class Execution {
         if (violation.isPresent()) {
             return violation;
         }
+        Bill bill = payers.hasMembers() ? payers.bill(body, transaction.size(), block, timestamp) : Payers.FREE;
+        Optional<String> shortfall = bill.shortfall(body, transaction.size());
+        return shortfall.isPresent()
+                ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
+                : execute(transaction, bill);
+    }
+
+    private Optional<AccountValidator.Violation> execute(EncodedTransaction transaction, Bill bill) {
+        Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
         ContractCallContext call =
@@ -120,6 +131,11 @@ public final class Execution {
             return Optional.of(new AccountValidator.Violation.ContractError(
                     "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node"));
         }
+        long growth = 0;
+        if (outcome instanceof Outcome.Succeeded && !bill.quotas().isEmpty()) {
+            growth = own.growth();
+            outcome = bill.stateExceeded(body, growth).orElse(outcome);
+        }
         if (!(outcome instanceof Outcome.Succeeded) && rules.mustSucceed(body, block)) {
             return Optional.of(new AccountValidator.Violation.ContractError(
                     "this call is valid only if it succeeds, but it ends with " + outcome));
@@ -128,16 +144,31 @@ public final class Execution {
                 HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys),
                 AccountValidator.encodeSequence(body.sequence() + 1));
         boolean succeeded = outcome instanceof Outcome.Succeeded;
+        long written = succeeded ? own.sizeInBytes() : 0;
         if (succeeded) {
             block.merge(own);
-            changedBytes += own.sizeInBytes();
         }
+        changedBytes += written;
         List<ContractEvent> events = succeeded ? call.events() : List.of();
         Receipt receipt = new Receipt(transaction.id(), height, receipts.size(), outcome, meter.used(), events);
         receipts.add(receipt);
         receiptBytes += sizeOf(receipt);
         used = Math.addExact(used, receipt.resourcesUsed());
+        if (!bill.quotas().isEmpty()) {
+            long bytes = transaction.size() + Bill.OVERHEAD + sizeOf(receipt) + written;
+            bill.charge(block, keys, Math.max(bytes, meter.used()), Bill.laneGrowth(body) + (succeeded ? growth : 0));
+        }
         return Optional.empty();
+    }
+
+    /** The resource units that the block has used so far. */
+    public long unitsUsed() {
+        return used;
+    }
+
+    /** The resource units after which the block takes no further transaction. */
+    public long unitLimit() {
+        return blockLimit;
     }
 
     /**

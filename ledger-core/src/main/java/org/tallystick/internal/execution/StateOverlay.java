@@ -12,7 +12,7 @@ import org.tallystick.model.Bytes;
  * anything that is hashed. For one thread.
  */
 final class StateOverlay implements StateReads {
-    private static final int COST_OF_A_CHANGE = 100;
+    static final int COST_OF_A_CHANGE = 100;
 
     private final StateReads below;
     private final Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
@@ -48,6 +48,20 @@ final class StateOverlay implements StateReads {
             size += change.getValue().isPresent() ? change.getValue().get().size() : 0;
         }
         return size;
+    }
+
+    /** By how many bytes, counted in the same way, the changes grow the state below; negative when they shrink it. */
+    long growth() {
+        long growth = 0;
+        for (Map.Entry<HashedKey, Optional<Bytes>> change : changes.entrySet()) {
+            HashedKey key = change.getKey();
+            growth += sizeOf(key, change.getValue().orElse(null)) - sizeOf(key, below.get(key));
+        }
+        return growth;
+    }
+
+    private static long sizeOf(HashedKey key, Bytes value) {
+        return value == null ? 0 : COST_OF_A_CHANGE + key.key().key().size() + value.size();
     }
 
     Map<HashedKey, Optional<Bytes>> changes() {

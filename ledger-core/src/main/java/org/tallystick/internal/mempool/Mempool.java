@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,17 +16,24 @@ import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.AccountValidator.Violation;
+import org.tallystick.internal.execution.Bill;
+import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.mempool.MempoolShares.Held;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 
 /**
- * The transactions that have been accepted and are not final. They leave only when they, or others with their sequence
- * numbers, are final, or when their time is over. Bounded by {@link MempoolLimits}; at a bound new ones are rejected and
- * none is thrown out. Safe for use by several threads.
+ * The transactions that have been accepted and are not final. They leave when they, or others with their sequence numbers,
+ * are final, or when no block may include them. Bounded by {@link MempoolLimits} and shared by payer ({@link MempoolShares});
+ * at a bound new ones are rejected and none is evicted for them. Safe for use by several threads.
  */
 public final class Mempool {
     /** The result of offering a transaction. */
@@ -40,29 +48,41 @@ public final class Mempool {
         record Rejected(Rejection rejection) implements Admission {}
     }
 
-    /** A transaction that was let go without having become final, and why. */
-    public record Dropped(EncodedTransaction transaction, String reason) {}
-
-    private record Held(EncodedTransaction transaction, long since) {}
+    /**
+     * A transaction that was let go without having become final, and why.
+     *
+     * @param forGood false when it may become valid again, so that a node which still holds it may yet include it
+     */
+    public record Dropped(EncodedTransaction transaction, String reason, boolean forGood) {}
 
     private static final int MAX_LEFT_OUT = 10_000;
     private static final long GIVE_AGAIN_MS = 10_000;
+    private static final String OVER_QUOTA =
+            "its payer's quota was used up while it waited; send the same transaction again when the quota has refilled";
+    private static final String NO_ROOM_TO_PARK =
+            "an earlier transaction of its lane was dropped, and too many wait for earlier ones; send both again";
 
     private final MempoolLimits limits;
     private final AccountValidator rules;
-    private final Map<Hash, EncodedTransaction> byId = new HashMap<>();
+    private final Payers payers;
+    private final MempoolShares shares;
+    private final Map<Hash, Held> byId = new HashMap<>();
     private final Map<Hash, Held> byLeaf = new HashMap<>();
     private final Map<PendingLane.Key, PendingLane> lanes = new LinkedHashMap<>(); // in order of arrival
-    private final Map<AccountId, Integer> perSender = new HashMap<>();
     private final Map<Hash, String> leftOut = new LinkedHashMap<>(); // why, by id; the oldest first
-    private long bytes;
-    private int ready;
-    private long readyBytes;
+    private int organisations = 1; // as of the last transaction that was offered
     private long earliestExpiry = Long.MAX_VALUE; // a lower bound
 
+    /** For a ledger on which all transactions have one payer. */
     public Mempool(MempoolLimits limits, AccountValidator rules) {
+        this(limits, rules, Payers.NONE);
+    }
+
+    public Mempool(MempoolLimits limits, AccountValidator rules, Payers payers) {
         this.limits = limits;
         this.rules = rules;
+        this.payers = payers;
+        this.shares = new MempoolShares(limits, payers.hasMembers());
     }
 
     /**
@@ -80,73 +100,58 @@ public final class Mempool {
             return new Admission.Known();
         }
         Transaction body = transaction.transaction().body();
+        Offer offer = judge(transaction, state, now);
+        if (offer.rejection() != null) {
+            return new Admission.Rejected(offer.rejection());
+        }
+        Held held = shares.add(transaction, offer.bill(), since);
+        lanes.putIfAbsent(PendingLane.Key.of(transaction), offer.lane());
+        offer.lane().put(held);
+        byId.put(transaction.id(), held);
+        byLeaf.put(transaction.leaf(), held);
+        earliestExpiry = Math.min(earliestExpiry, body.validUntil());
+        return new Admission.Added(body.sequence() < offer.lane().readyEnd());
+    }
+
+    /** Whether {@link #add} would take a transaction if its signatures are good; far cheaper than checking those. */
+    synchronized boolean wouldAdd(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now) {
+        return !byId.containsKey(transaction.id())
+                && judge(transaction, head.get(), now).rejection() == null;
+    }
+
+    /** Either a rejection, or the lane that a transaction goes into and who pays for it; the other parts are null. */
+    private record Offer(Rejection rejection, PendingLane lane, Bill bill) {
+        static Offer rejected(Reason reason, String message) {
+            return new Offer(new Rejection(reason, message), null, null);
+        }
+    }
+
+    private Offer judge(EncodedTransaction transaction, StateReads state, long now) {
+        Transaction body = transaction.transaction().body();
         Optional<Violation> violation = rules.check(transaction.transaction(), state, now);
         long expected = body.sequence();
         if (violation.isPresent()) {
             if (!(violation.get() instanceof Violation.SequenceGap gap)
                     || body.sequence() - gap.expected() > limits.maxAhead()) {
-                return reject(reasonOf(violation.get()), violation.get().message());
+                return Offer.rejected(reasonOf(violation.get()), violation.get().message());
             }
             expected = gap.expected();
         }
         if (leftOut.containsKey(transaction.id())) {
-            return reject(Reason.BAD_CALL, leftOut.get(transaction.id()));
+            return Offer.rejected(Reason.BAD_CALL, leftOut.get(transaction.id()));
         }
-        PendingLane.Key key = PendingLane.Key.of(transaction);
-        PendingLane lane = lanes.get(key);
-        if (lane != null && lane.held.containsKey(body.sequence())) {
-            return reject(
+        PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
+        if (lane == null) {
+            lane = new PendingLane(expected);
+        } else if (lane.held.containsKey(body.sequence())) {
+            return Offer.rejected(
                     Reason.SEQUENCE_TAKEN,
                     "another transaction with sequence " + body.sequence() + " of lane " + body.lane() + " is pending");
         }
-        if (lane == null) {
-            lane = new PendingLane(expected);
-        }
-        Optional<Admission> full = checkRoom(transaction, body.sequence() > lane.expected() + lane.ready());
-        if (full.isPresent()) {
-            return full.get();
-        }
-        lanes.putIfAbsent(key, lane);
-        uncount(lane);
-        lane.put(body.sequence(), transaction);
-        count(lane);
-        byId.put(transaction.id(), transaction);
-        byLeaf.put(transaction.leaf(), new Held(transaction, since));
-        bytes += transaction.bytes().size();
-        earliestExpiry = Math.min(earliestExpiry, body.validUntil());
-        perSender.merge(body.sender(), 1, Integer::sum);
-        return new Admission.Added(body.sequence() < lane.expected() + lane.ready());
-    }
-
-    /**
-     * Those behind a gap may fill half of the pool only: they cost their senders nothing, and might stay for all their
-     * time, and others would find no room.
-     */
-    private Optional<Admission> checkRoom(EncodedTransaction transaction, boolean behindGap) {
-        if (behindGap
-                && (byId.size() - ready >= limits.maxTransactions() / 2
-                        || bytes - readyBytes + transaction.bytes().size() > limits.maxBytes() / 2)) {
-            return Optional.of(reject(
-                    Reason.POOL_FULL,
-                    "the node holds " + (byId.size() - ready)
-                            + " transactions that wait for earlier ones; send the missing ones first"));
-        }
-        if (byId.size() >= limits.maxTransactions()
-                || bytes + transaction.bytes().size() > limits.maxBytes()) {
-            return Optional.of(
-                    reject(Reason.POOL_FULL, "the node holds " + byId.size() + " transactions already; retry later"));
-        }
-        AccountId sender = transaction.transaction().body().sender();
-        if (perSender.getOrDefault(sender, 0) >= limits.maxPerSender()) {
-            return Optional.of(reject(
-                    Reason.SENDER_LIMIT,
-                    "the node holds " + limits.maxPerSender() + " transactions of this sender already"));
-        }
-        return Optional.empty();
-    }
-
-    private static Admission reject(Reason reason, String message) {
-        return new Admission.Rejected(new Rejection(reason, message));
+        Bill bill = payers.bill(body, transaction.size(), state, now);
+        organisations = payers.organisations(state);
+        Optional<Rejection> noRoom = shares.check(transaction, bill, body.sequence() > lane.readyEnd(), organisations);
+        return new Offer(noRoom.orElse(null), lane, bill);
     }
 
     private static Reason reasonOf(Violation violation) {
@@ -166,21 +171,22 @@ public final class Mempool {
         return violation instanceof Violation.NotAdmitted ? Reason.NOT_ADMITTED : Reason.WRONG_SIGNERS;
     }
 
-    /** The transactions that could be ordered now, up to a limit, by lane in order of arrival, then of sequence. */
-    public synchronized List<List<EncodedTransaction>> candidates(int most) {
-        List<List<EncodedTransaction>> picked = new ArrayList<>();
-        int count = 0;
-        for (PendingLane lane : lanes.values()) {
-            if (count >= most) {
-                break;
-            }
-            int take = Math.min(lane.ready(), most - count);
-            if (take > 0) {
-                picked.add(lane.held.values().stream().limit(take).toList());
-                count += take;
-            }
-        }
-        return picked;
+    /**
+     * The transactions that could be ordered now: a list for each payer, reserved ones first, with at most {@code max}
+     * each. Within a list the accounts take turns; lanes are in order of arrival, and a lane in order of sequence.
+     */
+    public synchronized List<List<EncodedTransaction>> candidates(int max) {
+        return shares.candidates(lanes.values(), max);
+    }
+
+    /** Whether several organisations have sent transactions lately, even if only one has some pending now. */
+    public synchronized boolean isContended() {
+        return shares.isContended();
+    }
+
+    /** See {@link MempoolShares#ahead}. */
+    synchronized int ahead(Payer payer, AccountId sender, int unchecked) {
+        return shares.ahead(payer, sender, unchecked);
     }
 
     /**
@@ -198,13 +204,11 @@ public final class Mempool {
             PendingLane lane = lanes.get(key);
             if (lane != null) {
                 long sequence = transaction.transaction().body().sequence();
-                EncodedTransaction own = lane.held.get(sequence);
-                if (own != null && !own.id().equals(transaction.id())) {
-                    dropped.add(new Dropped(own, "another transaction took its sequence number"));
+                Held own = lane.held.get(sequence);
+                if (own != null && !own.transaction.id().equals(transaction.id())) {
+                    dropped.add(new Dropped(own.transaction, "another transaction took its sequence number", true));
                 }
-                uncount(lane);
                 lane.passed(sequence);
-                count(lane);
                 forget(own);
                 touched.add(key);
             }
@@ -236,15 +240,12 @@ public final class Mempool {
             long next = AccountValidator.nextSequence(
                     state, entry.getKey().account(), entry.getKey().lane());
             if (next > lane.expected()) {
-                uncount(lane);
-                for (EncodedTransaction transaction :
-                        List.copyOf(lane.held.headMap(next).values())) {
-                    lane.remove(transaction.transaction().body().sequence());
-                    forget(transaction);
-                    passed.add(transaction);
+                for (Held held : List.copyOf(lane.held.headMap(next).values())) {
+                    lane.remove(held.sequence());
+                    forget(held);
+                    passed.add(held.transaction);
                 }
                 lane.passed(next - 1);
-                count(lane);
             }
             if (lane.held.isEmpty()) {
                 all.remove();
@@ -259,63 +260,122 @@ public final class Mempool {
             return List.of();
         }
         earliestExpiry = Long.MAX_VALUE;
-        return keepOnly("it expired before a block included it", transaction -> {
-            long validUntil = transaction.transaction().body().validUntil();
+        return keepOnly("it expired before a block included it", true, held -> {
+            long validUntil = held.body().validUntil();
             earliestExpiry = validUntil < time ? earliestExpiry : Math.min(earliestExpiry, validUntil);
             return validUntil >= time;
         });
     }
 
-    /** Drops what some accounts have signed with keys that they no longer have, or may no longer write. */
+    /**
+     * Drops what some accounts have signed with keys that they no longer have, or may no longer write. Calls that may rest
+     * on an exemption from admission are checked whoever sent them.
+     */
     public synchronized List<Dropped> dropForeign(Predicate<AccountId> changed, StateReads state) {
         return keepOnly(
                 "its account has other keys now, or is no longer admitted",
-                transaction -> !changed.test(transaction.transaction().body().sender())
-                        || rules.checkSender(transaction.transaction(), state).isEmpty());
+                true,
+                held -> !(changed.test(held.body().sender()) || mayBeExempt(held))
+                        || rules.checkSender(held.transaction.transaction(), state)
+                                .isEmpty());
+    }
+
+    private static boolean mayBeExempt(Held held) {
+        ContractId contract = held.body().contract();
+        return held.payer().purpose() != Payer.Purpose.CALLS
+                || contract.equals(RegistryContract.ID)
+                || contract.equals(AttachmentsContract.ID);
     }
 
     /** Drops what new parameters no longer allow, so that no sender waits for it. */
     public synchronized List<Dropped> dropUnfit(Predicate<EncodedTransaction> fits) {
-        return keepOnly("the ledger's parameters no longer allow it", fits);
+        return keepOnly("the ledger's parameters no longer allow it", true, held -> fits.test(held.transaction));
     }
 
-    private List<Dropped> keepOnly(String reason, Predicate<EncodedTransaction> fits) {
+    /** Drops what the quota of its payer no longer covers, so that no engine waits for a block that cannot come. */
+    public synchronized List<Dropped> dropOverQuota(StateReads state, long now) {
+        if (!payers.hasMembers()) {
+            return List.of();
+        }
+        Map<Payer, Map<AccountId, Bill>> doubtful =
+                shares.runningShort((payer, sender) -> payers.bill(payer, sender, state, now));
+        if (doubtful.isEmpty()) {
+            return List.of();
+        }
+        return keepOnly(OVER_QUOTA, false, held -> {
+            Transaction body = held.body();
+            int size = held.transaction.size();
+            Bill bill = doubtful.getOrDefault(held.payer(), Map.of()).get(body.sender());
+            return bill == null
+                    || bill.shortfall(body, size).isEmpty()
+                    || payers.bill(body, size, state, now).shortfall(body, size).isEmpty(); // another may pay now
+        });
+    }
+
+    private List<Dropped> keepOnly(String reason, boolean forGood, Predicate<Held> fits) {
         List<Dropped> dropped = new ArrayList<>();
-        for (Iterator<PendingLane> all = lanes.values().iterator(); all.hasNext(); ) {
-            PendingLane lane = all.next();
-            uncount(lane);
-            for (EncodedTransaction transaction : List.copyOf(lane.held.values())) {
-                if (!fits.test(transaction)) {
-                    lane.remove(transaction.transaction().body().sequence());
-                    forget(transaction);
-                    dropped.add(new Dropped(transaction, reason));
+        List<Held> unfit = new ArrayList<>();
+        for (PendingLane lane : lanes.values()) {
+            for (Held held : lane.held.values()) {
+                if (!fits.test(held)) {
+                    unfit.add(held);
+                    dropped.add(new Dropped(held.transaction, reason, forGood));
                 }
             }
-            count(lane);
+        }
+        dropped.addAll(remove(unfit));
+        return dropped;
+    }
+
+    /**
+     * Removes transactions that have not become final. That parks those after them, which stay as far as their payer has
+     * room for parked ones: else a sender could fill the pool with lanes whose first transaction expires at once.
+     *
+     * @return the later ones that found no room
+     */
+    private List<Dropped> remove(List<Held> gone) {
+        Set<PendingLane.Key> broken = new LinkedHashSet<>();
+        for (Held held : gone) {
+            PendingLane.Key key = PendingLane.Key.of(held.transaction);
+            lanes.get(key).remove(held.sequence());
+            forget(held);
+            broken.add(key);
+        }
+        List<Dropped> dropped = new ArrayList<>();
+        for (PendingLane.Key key : broken) {
+            PendingLane lane = lanes.get(key);
+            for (Held parked : List.copyOf(
+                    lane.held.tailMap(lane.readyEnd(), true).descendingMap().values())) {
+                if (shares.isOverParked(parked, organisations)) {
+                    lane.remove(parked.sequence());
+                    forget(parked);
+                    dropped.add(new Dropped(parked.transaction, NO_ROOM_TO_PARK, false));
+                }
+            }
             if (lane.held.isEmpty()) {
-                all.remove();
+                lanes.remove(key);
             }
         }
         return dropped;
     }
 
-    /** Drops a transaction that cannot be executed here, and takes it no more as long as it is remembered. */
-    public synchronized void leaveOut(Hash id, String reason) {
+    /**
+     * Drops a transaction that no block can include now.
+     *
+     * @return the later ones of its lane that were dropped with it
+     */
+    public synchronized List<Dropped> evict(Hash id) {
+        Held gone = byId.get(id);
+        return gone == null ? List.of() : remove(List.of(gone));
+    }
+
+    /** The same for one that cannot be executed here; it is taken no more as long as it is remembered. */
+    public synchronized List<Dropped> leaveOut(Hash id, String reason) {
         leftOut.put(id, reason);
         if (leftOut.size() > MAX_LEFT_OUT) {
             leftOut.remove(leftOut.keySet().iterator().next());
         }
-        EncodedTransaction gone = byId.get(id);
-        PendingLane lane = gone == null ? null : lanes.get(PendingLane.Key.of(gone));
-        if (lane != null) {
-            uncount(lane);
-            lane.remove(gone.transaction().body().sequence());
-            count(lane);
-            forget(gone);
-            if (lane.held.isEmpty()) {
-                lanes.remove(PendingLane.Key.of(gone));
-            }
-        }
+        return evict(id);
     }
 
     /**
@@ -325,40 +385,26 @@ public final class Mempool {
     public synchronized List<List<EncodedTransaction>> overdue(long before, int most) {
         List<List<EncodedTransaction>> late = new ArrayList<>();
         for (PendingLane lane : lanes.values()) {
-            EncodedTransaction first = lane.held.firstEntry().getValue();
-            long since = Math.max(lane.notBefore, byLeaf.get(first.leaf()).since());
-            if (lane.ready() > 0 && since < before && late.size() < most) {
+            Held first = lane.held.firstEntry().getValue();
+            long since = Math.max(lane.notBefore, first.since);
+            if (lane.readyEnd() > lane.expected() && since < before && late.size() < most) {
                 lane.notBefore = before + GIVE_AGAIN_MS;
-                late.add(List.of(first));
+                late.add(List.of(first.transaction));
             }
         }
         return late;
     }
 
-    /** Before a lane changes. */
-    private void uncount(PendingLane lane) {
-        ready -= lane.ready();
-        readyBytes -= lane.readyBytes();
-    }
-
-    /** After it has. */
-    private void count(PendingLane lane) {
-        ready += lane.ready();
-        readyBytes += lane.readyBytes();
-    }
-
-    private void forget(EncodedTransaction gone) {
+    private void forget(Held gone) {
         if (gone != null) {
-            byId.remove(gone.id());
-            byLeaf.remove(gone.leaf());
-            bytes -= gone.bytes().size();
-            perSender.computeIfPresent(
-                    gone.transaction().body().sender(), (sender, count) -> count == 1 ? null : count - 1);
+            byId.remove(gone.transaction.id());
+            byLeaf.remove(gone.transaction.leaf());
+            shares.remove(gone);
         }
     }
 
     public synchronized Optional<EncodedTransaction> find(Hash id) {
-        return Optional.ofNullable(byId.get(id));
+        return Optional.ofNullable(byId.get(id)).map(held -> held.transaction);
     }
 
     /** Those that are held of the transactions with some leaf hashes, by leaf hash; their signatures are good. */
@@ -367,7 +413,7 @@ public final class Mempool {
         for (Hash leaf : leaves) {
             Held own = byLeaf.get(leaf);
             if (own != null) {
-                held.put(leaf, own.transaction());
+                held.put(leaf, own.transaction);
             }
         }
         return held;
@@ -378,7 +424,7 @@ public final class Mempool {
         Set<Hash> old = new HashSet<>();
         for (EncodedTransaction transaction : transactions) {
             Held own = byLeaf.get(transaction.leaf());
-            if (own != null && own.since() < before) {
+            if (own != null && own.since < before) {
                 old.add(transaction.leaf());
             }
         }
@@ -387,7 +433,7 @@ public final class Mempool {
 
     /** How many could be ordered now, counted against the last final block. */
     public synchronized int ready() {
-        return ready;
+        return shares.ready();
     }
 
     public synchronized int size() {

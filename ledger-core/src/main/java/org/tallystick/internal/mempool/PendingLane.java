@@ -1,10 +1,12 @@
 package org.tallystick.internal.mempool;
 
+import java.util.Collection;
 import java.util.TreeMap;
 import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.internal.mempool.MempoolShares.Held;
 import org.tallystick.model.AccountId;
 
-/** The transactions held of one lane of an account, by sequence number. Guarded by the mempool. */
+/** The transactions held of one lane of an account, by sequence number. Marks those that are ready. Guarded by the mempool. */
 final class PendingLane {
     record Key(AccountId account, int lane) {
         static Key of(EncodedTransaction transaction) {
@@ -14,11 +16,10 @@ final class PendingLane {
         }
     }
 
-    final TreeMap<Long, EncodedTransaction> held = new TreeMap<>();
+    final TreeMap<Long, Held> held = new TreeMap<>();
     long notBefore = Long.MIN_VALUE; // its first is not overdue again until then
     private long expected;
     private long readyEnd;
-    private long readyBytes;
 
     PendingLane(long expected) {
         this.expected = expected;
@@ -30,26 +31,25 @@ final class PendingLane {
         return expected;
     }
 
-    /** How many could be ordered now, one after another. */
-    int ready() {
-        return (int) (readyEnd - expected);
+    /** The first sequence number that is missing; all before it could be ordered now, one after another. */
+    long readyEnd() {
+        return readyEnd;
     }
 
-    /** The encoded bytes of those. */
-    long readyBytes() {
-        return readyBytes;
+    /** Those that could be ordered now. */
+    Collection<Held> ready() {
+        return held.subMap(expected, readyEnd).values();
     }
 
-    void put(long sequence, EncodedTransaction transaction) {
-        held.put(sequence, transaction);
+    void put(Held transaction) {
+        held.put(transaction.sequence(), transaction);
         extend();
     }
 
+    /** Removes a transaction that has not become final; those after it are no longer ready. */
     void remove(long sequence) {
         if (sequence >= expected && sequence < readyEnd) {
-            for (EncodedTransaction late : held.subMap(sequence, readyEnd).values()) {
-                readyBytes -= late.size();
-            }
+            held.subMap(sequence, readyEnd).values().forEach(late -> late.setReady(false));
             readyEnd = sequence;
         }
         held.remove(sequence);
@@ -58,21 +58,18 @@ final class PendingLane {
     /** A sequence number has been used in the final state, by the one held or by another. */
     void passed(long sequence) {
         notBefore = Long.MIN_VALUE;
-        EncodedTransaction gone = held.remove(sequence);
-        if (gone != null && sequence == expected && sequence < readyEnd) {
-            readyBytes -= gone.size();
-            expected++;
-        } else {
-            expected = Math.max(expected, sequence + 1);
-            readyEnd = expected;
-            readyBytes = 0;
-            extend();
+        if (sequence > expected) {
+            held.subMap(expected, sequence).values().forEach(skipped -> skipped.setReady(false));
         }
+        held.remove(sequence);
+        expected = Math.max(expected, sequence + 1);
+        readyEnd = Math.max(readyEnd, expected);
+        extend();
     }
 
     private void extend() {
-        for (EncodedTransaction next = held.get(readyEnd); next != null; next = held.get(readyEnd)) {
-            readyBytes += next.size();
+        for (Held next = held.get(readyEnd); next != null; next = held.get(readyEnd)) {
+            next.setReady(true);
             readyEnd++;
         }
     }

@@ -18,20 +18,42 @@ public final class PendingSubmissions {
     private static final int MAX_WAITING = 100_000;
     private static final int REMEMBERED = 20_000;
 
+    /** Submissions of one transaction. Repeating a parked one costs nothing, and must not fill the memory. */
+    private static final int MAX_COPIES = 1_000;
+
+    /** The same while {@link #MAX_WAITING} submissions wait in all. */
+    private static final int FEW_COPIES = 4;
+
     private record Waiting(long validUntil, List<CompletableFuture<SubmitResult>> futures) {}
 
     private final Map<Hash, Waiting> waiting = new LinkedHashMap<>(); // guarded by this
     private final Map<Hash, String> dropped = new LinkedHashMap<>(); // guarded by this; why, the oldest first
+    private int waiters; // guarded by this
 
     /** Adds a waiter; false when there are too many. */
     synchronized boolean add(Hash id, long validUntil, CompletableFuture<SubmitResult> future) {
-        if (waiting.size() >= MAX_WAITING && !waiting.containsKey(id)) {
+        Waiting known = waiting.get(id);
+        if (known == null && waiting.size() >= MAX_WAITING) {
+            return false;
+        } else if (known == null) {
+            known = new Waiting(validUntil, new ArrayList<>(1));
+            waiting.put(id, known);
+        } else if (known.futures().size() >= (waiters < MAX_WAITING ? MAX_COPIES : FEW_COPIES)) {
             return false;
         }
-        waiting.computeIfAbsent(id, none -> new Waiting(validUntil, new ArrayList<>(1)))
-                .futures()
-                .add(future);
+        known.futures().add(future);
+        waiters++;
         return true;
+    }
+
+    /** Answers the submissions of a transaction that the mempool has let go. */
+    public void drop(Mempool.Dropped gone) {
+        Hash id = gone.transaction().id();
+        if (gone.forGood()) {
+            drop(id, gone.reason());
+        } else {
+            complete(id, new SubmitResult.Indeterminate(id, gone.reason()));
+        }
     }
 
     public void complete(Receipt receipt) {
@@ -54,6 +76,7 @@ public final class PendingSubmissions {
         Waiting ended;
         synchronized (this) {
             ended = waiting.remove(id);
+            waiters -= ended == null ? 0 : ended.futures().size();
         }
         if (ended != null) {
             ended.futures().forEach(future -> future.complete(result));
@@ -67,6 +90,7 @@ public final class PendingSubmissions {
             if (all == null || !all.futures().removeIf(waiter -> waiter == future)) {
                 return; // it has its answer
             }
+            waiters--;
             if (all.futures().isEmpty()) {
                 waiting.remove(id);
             }

@@ -1,10 +1,12 @@
 package org.tallystick.internal.mempool;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.codec.EncodedTransaction;
@@ -14,8 +16,8 @@ import org.tallystick.codec.TransactionDecoder;
  * Queues transactions for threads that check their signatures in batches. A thread that is free takes its share of all that
  * wait and checks them together, which costs less; none ever waits for company. Further threads join only when each has
  * enough for a batch of its own, as signatures one by one cost twice as much. Between two batches other work of the threads
- * has its turn. Callers bound how much waits. There are two queues, served in turns, so that whatever fills one of them
- * does not hold up the other.
+ * has its turn. Callers bound how much waits. The application and the peers take turns, and so do the sources within
+ * each, so that one which floods holds up no other.
  */
 final class SignatureBatcher {
     private static final int MAX_CONCURRENT = 64;
@@ -26,8 +28,8 @@ final class SignatureBatcher {
     private final Executor workers;
     private final int parallelism;
     private final TransactionValidator checks;
-    private final Queue<Entry> own = new ConcurrentLinkedQueue<>();
-    private final Queue<Entry> foreign = new ConcurrentLinkedQueue<>();
+    private final Turns own = new Turns();
+    private final Turns foreign = new Turns();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger takers = new AtomicInteger();
 
@@ -43,22 +45,52 @@ final class SignatureBatcher {
         void close();
     }
 
+    /** A queue for each source, served in turns. */
+    private static final class Turns {
+        private record Line(Object source, Queue<Entry> entries) {}
+
+        private final Map<Object, Line> bySource = new HashMap<>();
+        private final Queue<Line> order = new ArrayDeque<>();
+
+        synchronized void add(Object source, Entry entry) {
+            Line line = bySource.computeIfAbsent(source, none -> new Line(source, new ArrayDeque<>()));
+            if (line.entries().isEmpty()) {
+                order.add(line);
+            }
+            line.entries().add(entry);
+        }
+
+        synchronized Entry poll() {
+            Line line = order.poll();
+            if (line == null) {
+                return null;
+            }
+            Entry entry = line.entries().remove();
+            if (line.entries().isEmpty()) {
+                bySource.remove(line.source());
+            } else {
+                order.add(line);
+            }
+            return entry;
+        }
+    }
+
     SignatureBatcher(Executor workers, int parallelism, TransactionValidator checks) {
         this.workers = workers;
         this.parallelism = parallelism;
         this.checks = checks;
     }
 
-    void addOwn(Entry entry) {
-        add(own, entry);
+    void addOwn(Object source, Entry entry) {
+        add(own, source, entry);
     }
 
-    void addForeign(Entry entry) {
-        add(foreign, entry);
+    void addForeign(Object source, Entry entry) {
+        add(foreign, source, entry);
     }
 
-    private void add(Queue<Entry> line, Entry entry) {
-        line.add(entry);
+    private void add(Turns turns, Object source, Entry entry) {
+        turns.add(source, entry);
         waiting.incrementAndGet();
         callTaker();
     }

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -19,12 +18,16 @@ import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.codec.TransactionDecoder;
+import org.tallystick.contract.members.Payer;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.execution.AccountValidator.Violation;
+import org.tallystick.internal.execution.Payers;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool.Admission;
 import org.tallystick.internal.peers.PeerNetwork;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -34,17 +37,17 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.Topic;
 
 /** Admits transactions from the application and from peers, with the same checks for both. */
 public final class TransactionAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionAdmission.class);
     private static final int ROUNDS_TO_REMIND = 6;
-    private static final int MAX_CHECKING = 8_192;
-    /** Peers cannot take all places, so the application is served however busy they are. */
-    private static final int MAX_CHECKING_FOR_PEERS = 6_144;
+    private static final int MAX_BYTES_TO_SPREAD = 1 << 20;
 
-    private static final long MAX_BYTES_FOR_PEERS = 32L << 20;
+    /** The one source of all nodes that are not admitted, of which a hybrid network has any number. */
+    private static final Object STRANGERS = new Object();
 
     private final NodeRuntime runtime;
     private final LedgerClock clock;
@@ -59,9 +62,12 @@ public final class TransactionAdmission {
     private final TransactionBroadcaster spreader;
     private final SignatureBatcher queue;
     private final LoadShedder gate;
-    private final AtomicInteger checking = new AtomicInteger();
-    private final AtomicInteger checkingOwn = new AtomicInteger();
-    private final AtomicLong bytesOfPeers = new AtomicLong();
+    private final Payers payers;
+    private final RejectionMeter rejections;
+    /** By the payer that a transaction claims; only its signature shows whether the claim is true. */
+    private final Backlog ofApplication = new Backlog(16_384, 128L << 20);
+    /** By the organisation of the peer. Separate, so that the application is served however busy peers are. */
+    private final Backlog ofPeers = new Backlog(12_288, 48L << 20);
     /** What is being checked, by the hash of all its bytes, so that of several copies that come at once one is checked. */
     private final Map<Hash, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
 
@@ -81,7 +87,9 @@ public final class TransactionAdmission {
             Consumer<Supplier<EngineEvent>> engine,
             PeerNetwork outlet,
             TransactionBroadcaster spreader,
-            LoadShedder gate) {
+            LoadShedder gate,
+            Payers payers,
+            RejectionMeter rejections) {
         this.runtime = runtime;
         this.clock = clock;
         this.lifeCycle = lifeCycle;
@@ -94,6 +102,8 @@ public final class TransactionAdmission {
         this.outlet = outlet;
         this.spreader = spreader;
         this.gate = gate;
+        this.payers = payers;
+        this.rejections = rejections;
         this.queue = new SignatureBatcher(runtime.parallel(), runtime.parallelism(), checks);
         this.lastWarning = runtime.nanoTime() - 2_000_000_000;
     }
@@ -102,79 +112,88 @@ public final class TransactionAdmission {
         if (!(lifeCycle.phase() instanceof NodeLifecycle.Phase.Running)) {
             return rejected(new Rejection(Reason.NOT_RUNNING, "the node is not running: " + lifeCycle.phase()));
         }
-        // First of all, as it costs least.
-        if (isTooMuch()) {
-            return rejected(
-                    new Rejection(Reason.BUSY, "the node is overloaded: too many pending transactions; retry later"));
+        Payer payer;
+        try {
+            payer = payerOf(signed.body());
+        } catch (StorageException e) {
+            return rejected(new Rejection(Reason.NOT_RUNNING, "the node cannot read its store: " + e.getMessage()));
+        }
+        if (isTooMuch(payer, signed.body().sender())) { // first, as it costs least
+            return busy(payer, "the node is overloaded: too many pending transactions; retry later");
         }
         EncodedTransaction transaction = TransactionCodec.encode(signed);
         Optional<Rejection> bad = checks.checkForm(transaction);
         if (bad.isPresent()) {
+            rejections.count(bad.get().reason(), payer);
             return rejected(bad.get());
         }
         CompletableFuture<SubmitResult> future = new CompletableFuture<>();
-        if (!reserve(MAX_CHECKING)) {
-            return rejected(new Rejection(Reason.BUSY, "the node has too many transactions to check; retry later"));
+        if (!ofApplication.reserve(payer, transaction.size())) {
+            return busy(payer, "the node has too many transactions to check; retry later");
         }
         if (!submissions.add(transaction.id(), signed.body().validUntil(), future)) {
-            checking.decrementAndGet();
-            return rejected(new Rejection(Reason.BUSY, "too many submissions wait for their outcome; retry later"));
+            ofApplication.release(payer, transaction.size());
+            return busy(payer, "too many submissions wait for their outcome; retry later");
         }
-        checkingOwn.incrementAndGet();
         CompletableFuture<Void> first = underWay.putIfAbsent(transaction.leaf(), new CompletableFuture<>());
-        SignatureBatcher.Entry own = own(transaction, future, first == null);
+        SignatureBatcher.Entry own = own(transaction, payer, future, first == null);
         if (first == null) {
-            queue.addOwn(own);
+            queue.addOwn(payer, own);
         } else {
-            first.thenRun(() -> queue.addOwn(own)); // and then it is found among the checked
+            first.thenRun(() -> queue.addOwn(payer, own)); // and then it is found among the checked
         }
         return future;
     }
 
-    /**
-     * A sender within the node's share of the minimum queue is never rejected: else one busy application could leave
-     * nothing to those of other nodes.
-     */
-    private boolean isTooMuch() {
-        int validators = chain.head().outlook().config().validators().size();
-        return submissions.size() >= LoadShedder.FEW / validators && gate.isTooMuch(waiting());
+    /** Who would pay for a transaction now, if it is really its sender's. May read the store. */
+    public Payer payerOf(Transaction body) {
+        return payers.of(body, chain.head(), clock.now());
     }
 
     /**
-     * Those that wait for a block, or for their signatures to be checked. Unchecked transactions of peers do not count, or
-     * they could block applications.
+     * Whether a sender's next transaction would wait too long. What others have sent counts only as far as it would be
+     * ordered first, so a flood makes the node busy for the flooder alone. A sender within the node's share of the minimum
+     * queue is never rejected: else one busy application could leave nothing to those of other nodes.
      */
-    private int waiting() {
-        return mempool.ready() - tree.transactionsInBlocks() + checkingOwn.get();
+    private boolean isTooMuch(Payer payer, AccountId sender) {
+        int validators = chain.head().outlook().config().validators().size();
+        if (payer.isReserved() || submissions.size() < LoadShedder.FEW / validators) {
+            return false;
+        }
+        int pending = mempool.ready() + ofApplication.count(); // unchecked ones of peers could block applications
+        int waiting = pending - tree.transactionsInBlocks();
+        if (waiting < LoadShedder.FEW) {
+            return false;
+        }
+        long ahead = Math.min(pending, mempool.ahead(payer, sender, ofApplication.count(payer)));
+        return gate.isTooMuch((int) (ahead * waiting / pending));
     }
 
     public void becameFinal(int transactions) {
         gate.becameFinal(transactions);
     }
 
+    private CompletableFuture<SubmitResult> busy(Payer payer, String message) {
+        rejections.count(Reason.BUSY, payer);
+        return rejected(new Rejection(Reason.BUSY, message));
+    }
+
     private static CompletableFuture<SubmitResult> rejected(Rejection rejection) {
         return CompletableFuture.completedFuture(new SubmitResult.Rejected(rejection));
     }
 
-    private boolean reserve(int most) {
-        if (checking.incrementAndGet() > most) {
-            checking.decrementAndGet();
-            return false;
-        }
-        return true;
-    }
-
-    private void admitOwn(EncodedTransaction transaction, CompletableFuture<SubmitResult> future) {
+    private void admitOwn(EncodedTransaction transaction, Payer payer, CompletableFuture<SubmitResult> future) {
         Admission admission = admit(transaction);
         if (admission instanceof Admission.Rejected rejected) {
-            answer(transaction, future, rejected.rejection());
+            answer(transaction, payer, future, rejected.rejection());
         } else if (admission instanceof Admission.Added) {
             spreader.fresh(transaction);
         }
     }
 
     /** A transaction that is rejected because it is final already has its outcome. */
-    private void answer(EncodedTransaction transaction, CompletableFuture<SubmitResult> future, Rejection rejection) {
+    private void answer(
+            EncodedTransaction transaction, Payer payer, CompletableFuture<SubmitResult> future, Rejection rejection) {
         Optional<Receipt> receipt = switch (rejection.reason()) {
             case SEQUENCE_USED, EXPIRED -> chain.reader().receipt(transaction.id());
             default -> Optional.empty();
@@ -182,24 +201,29 @@ public final class TransactionAdmission {
         if (receipt.isPresent()) {
             submissions.complete(receipt.get());
         } else {
+            rejections.count(rejection.reason(), payer);
             submissions.reject(transaction.id(), future, new SubmitResult.Rejected(rejection));
         }
     }
 
     /** A transaction came from a peer. Called from I/O threads. */
     public void offered(NodeId from, Hash claimedId, byte[] payload) {
-        if (!lifeCycle.isAlive() || !reserve(MAX_CHECKING_FOR_PEERS)) {
-            return; // gossip is not reliable; the sender repeats it if necessary
+        Object source = sourceOf(from);
+        if (lifeCycle.isAlive() && ofPeers.reserve(source, payload.length)) { // else the sender repeats it if necessary
+            queue.addForeign(source, foreign(from, source, claimedId, payload));
         }
-        if (bytesOfPeers.addAndGet(payload.length) > MAX_BYTES_FOR_PEERS) {
-            bytesOfPeers.addAndGet(-payload.length);
-            checking.decrementAndGet();
-            return;
-        }
-        queue.addForeign(foreign(from, claimedId, payload));
     }
 
-    /** Reads a peer's transaction, and looks at all but its signatures. */
+    /** The nodes of an organisation are one source, so that it gains nothing by running many. */
+    private Object sourceOf(NodeId peer) {
+        if (!payers.hasMembers()) {
+            return peer;
+        }
+        String organisation = payers.lastKnownOrganisationOf(peer);
+        return organisation == null ? STRANGERS : organisation;
+    }
+
+    /** Reads a peer's transaction, and looks at all but its signatures; a payer without room costs no verification. */
     private Optional<EncodedTransaction> read(TransactionDecoder decoder, NodeId from, Hash claimedId, byte[] payload) {
         EncodedTransaction transaction;
         try {
@@ -213,13 +237,14 @@ public final class TransactionAdmission {
             return Optional.empty();
         }
         boolean wanted = mempool.find(claimedId).isEmpty()
+                && (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now()))
                 && checks.checkForm(transaction).isEmpty();
         return wanted ? Optional.of(transaction) : Optional.empty();
     }
 
     /** From the application, which gets the outcome. */
     private SignatureBatcher.Entry own(
-            EncodedTransaction transaction, CompletableFuture<SubmitResult> future, boolean isFirst) {
+            EncodedTransaction transaction, Payer payer, CompletableFuture<SubmitResult> future, boolean isFirst) {
         return new SignatureBatcher.Entry() {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
@@ -229,9 +254,13 @@ public final class TransactionAdmission {
             @Override
             public void judged(EncodedTransaction same, boolean good) {
                 if (good) {
-                    admitOwn(transaction, future);
+                    admitOwn(transaction, payer, future);
                 } else {
-                    answer(transaction, future, new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
+                    answer(
+                            transaction,
+                            payer,
+                            future,
+                            new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
                 }
             }
 
@@ -240,14 +269,13 @@ public final class TransactionAdmission {
                 if (isFirst) { // of the copies that came at once
                     underWay.remove(transaction.leaf()).complete(null);
                 }
-                checking.decrementAndGet();
-                checkingOwn.decrementAndGet();
+                ofApplication.release(payer, transaction.size());
             }
         };
     }
 
     /** From a peer, who answers for it. */
-    private SignatureBatcher.Entry foreign(NodeId from, Hash claimedId, byte[] payload) {
+    private SignatureBatcher.Entry foreign(NodeId from, Object source, Hash claimedId, byte[] payload) {
         return new SignatureBatcher.Entry() {
             private Hash first; // its leaf, when it is the first of the copies that came at once; else null
 
@@ -276,8 +304,7 @@ public final class TransactionAdmission {
                 if (first != null) {
                     underWay.remove(first).complete(null);
                 }
-                bytesOfPeers.addAndGet(-payload.length);
-                checking.decrementAndGet();
+                ofPeers.release(source, payload.length);
             }
         };
     }
@@ -305,18 +332,28 @@ public final class TransactionAdmission {
     }
 
     /**
-     * Drops a transaction that this node cannot execute, and informs its sender. Other nodes may be able to, so it may
-     * still become final. On the ledger thread.
+     * Drops a transaction that this node cannot execute, or that its payer cannot pay for, and informs its sender. Other
+     * nodes may find otherwise, so it may still become final. On the ledger thread.
      */
-    public void leaveOut(Hash id, String reason) {
-        long now = runtime.nanoTime();
-        if (now - lastWarning > 1_000_000_000) { // anybody may send any number of them
-            lastWarning = now;
-            LOG.warn("transaction {} is excluded from blocks built by this node: {}", id, reason);
+    public void leaveOut(Hash id, Violation violation) {
+        String reason = violation.message();
+        if (violation instanceof Violation.ContractError) {
+            long now = runtime.nanoTime();
+            if (now - lastWarning > 1_000_000_000) { // anybody may send any number of them
+                lastWarning = now;
+                LOG.warn("transaction {} is excluded from blocks built by this node: {}", id, reason);
+            }
+            mempool.leaveOut(id, reason).forEach(submissions::drop);
+        } else {
+            mempool.evict(id).forEach(submissions::drop);
         }
-        mempool.leaveOut(id, reason);
         submissions.complete(id, new SubmitResult.Indeterminate(id, reason));
         tellWork(); // fewer wait, and others may be tried again
+    }
+
+    /** Drops what the quotas no longer cover after a final block. On the ledger thread. */
+    public void dropOverQuota() {
+        mempool.dropOverQuota(chain.head(), clock.now()).forEach(submissions::drop);
     }
 
     /** Reports the number of pending transactions to the engine, once for all that arrive before it reads. */
@@ -341,15 +378,14 @@ public final class TransactionAdmission {
         }
     }
 
-    /** Pushes what is held to some nodes, up to a megabyte. */
+    /** Pushes what is held to some nodes, up to a megabyte, of which each payer gets an equal part. */
     public void spreadHeld(List<NodeId> to) {
-        int room = 1 << 20;
-        for (List<EncodedTransaction> lane : mempool.candidates(2_000)) {
-            for (EncodedTransaction transaction : lane) {
-                room -= transaction.bytes().size();
-                if (room < 0) {
-                    return;
-                }
+        List<List<EncodedTransaction>> byPayer = mempool.candidates(2_000);
+        for (List<EncodedTransaction> ofPayer : byPayer) {
+            int room = MAX_BYTES_TO_SPREAD / byPayer.size();
+            for (int i = 0; i < ofPayer.size() && room > 0; i++) {
+                EncodedTransaction transaction = ofPayer.get(i);
+                room -= transaction.size();
                 outlet.push(
                         to,
                         Topic.TRANSACTIONS,

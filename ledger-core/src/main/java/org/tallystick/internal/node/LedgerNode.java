@@ -48,6 +48,7 @@ import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
+import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Sha256;
@@ -69,6 +70,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
@@ -359,6 +361,11 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     @Override
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
         return read(now -> now.queries().nextSequence(account, lane));
+    }
+
+    @Override
+    public Payer payerOf(Transaction body) {
+        return node().intake().payerOf(body);
     }
 
     @Override

@@ -36,6 +36,7 @@ import org.tallystick.internal.engine.PatientSigner;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.Payers;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -185,7 +186,8 @@ public final class NodeFactory {
     private void admitTransactions() {
         Supplier<Parameters> settings = () -> chain.head().outlook().config().parameters();
         permissioning = new NodePermissioning(genesis, chain);
-        mempool = new Mempool(config.limits(), new AccountValidator(settings, genesis.lists(MembersContract.ID)));
+        Payers payers = new Payers(() -> contracts.reading(chain.head()), genesis.lists(MembersContract.ID));
+        mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers);
         submissions = new PendingSubmissions();
         peers = new PeerNetwork();
         validator = new TransactionValidator(
@@ -208,7 +210,9 @@ public final class NodeFactory {
                 driver::post,
                 peers,
                 broadcaster,
-                new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get())));
+                new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get())),
+                payers,
+                owner.meters().rejections);
     }
 
     private void processBlocks() {

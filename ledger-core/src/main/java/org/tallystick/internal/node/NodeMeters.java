@@ -13,11 +13,15 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contract.members.QuotaState;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.block.BlockCommitter;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.DurationMeter;
+import org.tallystick.internal.mempool.RejectionMeter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
@@ -31,6 +35,7 @@ import org.tallystick.spi.storage.StorageException;
 final class NodeMeters {
     final DurationMeter execution;
     final DurationMeter sync;
+    final RejectionMeter rejections;
     private final DurationMeter verification;
     final AtomicLong transactions = new AtomicLong();
     private final Map<PublicKey, Long> proposed = new ConcurrentHashMap<>();
@@ -39,6 +44,7 @@ final class NodeMeters {
     NodeMeters(LongSupplier nanoTime) {
         execution = new DurationMeter(nanoTime);
         sync = new DurationMeter(nanoTime);
+        rejections = new RejectionMeter(nanoTime);
         verification = new DurationMeter(nanoTime);
     }
 
@@ -103,9 +109,22 @@ final class NodeMeters {
                 execution.read(),
                 sync.read(),
                 size(node.store()),
+                quotas(head),
+                rejections.counts(),
                 services,
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
+    }
+
+    /** Refilled to the time of the last block, so that all nodes report the same. */
+    private static List<QuotaUse> quotas(BlockState head) {
+        try {
+            return QuotaState.all(head.of(MembersContract.ID)).stream()
+                    .map(use -> use.refilledAt(head.ref().timestamp()))
+                    .toList();
+        } catch (StorageException e) {
+            return List.of(); // the health has the reason
+        }
     }
 
     private static long size(LedgerStore store) {

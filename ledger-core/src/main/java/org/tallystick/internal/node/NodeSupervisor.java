@@ -308,9 +308,11 @@ public final class NodeSupervisor {
                 now.clock(),
                 now.lacks(),
                 lag,
-                Stream.concat(
+                Stream.of(
+                                meters.rejections.warnings().stream(),
                                 services.stream().flatMap(service -> service.warnings().stream()),
                                 subscriptions.warnings().stream())
+                        .flatMap(warnings -> warnings)
                         .toList());
     }
 

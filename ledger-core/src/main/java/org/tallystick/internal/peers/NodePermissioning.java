@@ -14,6 +14,7 @@ import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.members.QuotaState;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
@@ -63,7 +64,8 @@ public final class NodePermissioning {
         boolean touched = blocks.stream()
                 .flatMap(block -> block.changes().keySet().stream())
                 .anyMatch(key -> key.key().space().equals(GovernanceContract.ID.name())
-                        || key.key().space().equals(MembersContract.ID.name()));
+                        || (key.key().space().equals(MembersContract.ID.name())
+                                && !QuotaState.isBudget(key.key().key())));
         if (touched) {
             refresh();
         }

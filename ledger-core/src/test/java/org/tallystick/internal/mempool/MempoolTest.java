@@ -138,6 +138,29 @@ class MempoolTest {
     }
 
     @Test
+    void lanesWhoseFirstTransactionExpiresCannotParkMoreThanHalfOfThePool() {
+        for (int account = 1; account <= 8; account++) {
+            add(transaction(account, 0, 0, NOW + 10, "x"));
+            for (int sequence = 1; sequence <= 5; sequence++) {
+                assertThat(add(transaction(account, sequence))).isEqualTo(new Admission.Added(true));
+            }
+        }
+        List<Mempool.Dropped> dropped = pool.dropExpired(NOW + 11);
+        assertThat(pool.size()).isEqualTo(25);
+        assertThat(dropped).filteredOn(Mempool.Dropped::forGood).hasSize(8);
+        assertThat(dropped).as("the others may still become final elsewhere").hasSize(8 + 15);
+    }
+
+    @Test
+    void accountsTakeTurnsHoweverManyLanesOneHas() {
+        for (int lane = 0; lane < 9; lane++) {
+            add(transaction(1, lane, 0, NOW + 1_000, "x"));
+        }
+        add(transaction(2, 0));
+        assertThat(flat().get(1)).isEqualTo(transaction(2, 0));
+    }
+
+    @Test
     void largeOnesBehindGapsLeaveHalfOfThePoolsBytes() {
         String large = "x".repeat(1 << 18);
         assertThat(add(transaction(1, 0, 1, NOW + 10, large))).isEqualTo(new Admission.Added(false));

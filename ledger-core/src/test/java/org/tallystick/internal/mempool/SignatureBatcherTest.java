@@ -45,7 +45,7 @@ class SignatureBatcherTest {
 
     @Test
     void aLoneTransactionIsCheckedAtOnce() {
-        queue.addForeign(new Waiting(transaction(0, true)));
+        queue.addForeign("peer", new Waiting(transaction(0, true)));
         run(1);
         assertThat(log).containsExactly("0 true", "0 closed");
     }
@@ -53,7 +53,7 @@ class SignatureBatcherTest {
     @Test
     void whatWaitsIsSharedOutAmongTheThreadsAndCheckedTogether() {
         for (int i = 0; i < 40; i++) {
-            queue.addForeign(new Waiting(transaction(i, i != 7)));
+            queue.addForeign("peer", new Waiting(transaction(i, i != 7)));
         }
         assertThat(workers).as("as many tasks as threads").hasSize(2);
         run(100);
@@ -65,20 +65,20 @@ class SignatureBatcherTest {
     @Test
     void whatIsTooLittleForTwoBatchesIsCheckedByOneThread() {
         for (int i = 0; i < 16; i++) {
-            queue.addForeign(new Waiting(transaction(i, true)));
+            queue.addForeign("peer", new Waiting(transaction(i, true)));
         }
         assertThat(workers).hasSize(1);
         run(100);
         assertThat(batches).containsExactly(16);
         assertThat(log).hasSize(32);
-        queue.addForeign(new Waiting(transaction(16, true)));
+        queue.addForeign("peer", new Waiting(transaction(16, true)));
         assertThat(workers).as("one that comes later is not forgotten").hasSize(1);
     }
 
     @Test
     void aBatchHasABound() {
         for (int i = 0; i < 200; i++) {
-            queue.addForeign(new Waiting(transaction(i, true)));
+            queue.addForeign("peer", new Waiting(transaction(i, true)));
         }
         run(100);
         assertThat(batches).allSatisfy(size -> assertThat(size).isBetween(1, 64));
@@ -88,15 +88,25 @@ class SignatureBatcherTest {
     @Test
     void whatTheApplicationWantsTakesTurnsWithWhatPeersSend() {
         for (int i = 0; i < 200; i++) {
-            queue.addForeign(new Waiting(transaction(i, true)));
+            queue.addForeign("peer", new Waiting(transaction(i, true)));
         }
         for (int i = 200; i < 232; i++) {
-            queue.addOwn(new Waiting(transaction(i, true)));
+            queue.addOwn("payer", new Waiting(transaction(i, true)));
         }
         run(1);
         List<String> closed =
                 log.stream().filter(line -> line.endsWith("closed")).toList();
         assertThat(closed).hasSize(64).contains("200 closed", "231 closed", "0 closed", "31 closed");
+    }
+
+    @Test
+    void aPeerThatFloodsHoldsUpNoOtherPeer() {
+        for (int i = 0; i < 200; i++) {
+            queue.addForeign("hostile", new Waiting(transaction(i, true)));
+        }
+        queue.addForeign("honest", new Waiting(transaction(200, true)));
+        run(1);
+        assertThat(log).contains("200 true");
     }
 
     @Test
@@ -116,15 +126,15 @@ class SignatureBatcherTest {
     @Test
     void anEntryThatFailsLeavesNoneBehindUnclosed() {
         for (int i = 0; i < 4; i++) {
-            queue.addForeign(new Waiting(transaction(i, true)));
+            queue.addForeign("peer", new Waiting(transaction(i, true)));
         }
-        queue.addForeign(new Waiting(transaction(4, true)) {
+        queue.addForeign("peer", new Waiting(transaction(4, true)) {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
                 throw new IllegalStateException("made for the test");
             }
         });
-        queue.addForeign(new Waiting(transaction(5, true)));
+        queue.addForeign("peer", new Waiting(transaction(5, true)));
         int failures = 0;
         while (!workers.isEmpty()) {
             try {
@@ -148,7 +158,7 @@ class SignatureBatcherTest {
             Lingering entry = new Lingering();
             int rounds = RunLength.of(20_000, 1_000_000);
             for (int i = 1; i <= rounds; i++) {
-                one.addOwn(entry);
+                one.addOwn("payer", entry);
                 long spins = 0;
                 while (entry.closed < i) {
                     Thread.onSpinWait();

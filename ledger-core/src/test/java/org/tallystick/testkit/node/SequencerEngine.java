@@ -25,6 +25,12 @@ public final class SequencerEngine implements ConsensusEngine {
         return "sequencer";
     }
 
+    /** So that a ledger with it may have governors; one node alone has nothing to change. */
+    @Override
+    public boolean supportsReconfiguration() {
+        return true;
+    }
+
     @Override
     public FinalityVerifier finalityVerifier(Parameters parameters) {
         return new FinalityVerifier() {

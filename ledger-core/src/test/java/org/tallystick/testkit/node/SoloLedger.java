@@ -18,6 +18,7 @@ import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
+import org.tallystick.model.Governance;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
@@ -44,6 +45,7 @@ public final class SoloLedger {
     private NodeConfig.RuntimeFactory runtime = SystemRuntime::new;
     private Consumer<StoreDamage> onStoreDamage = now -> {};
     private boolean hasAbsentValidator;
+    private Optional<Governance> governance = Optional.empty();
 
     /** Adds a contract, which the genesis lists. */
     public SoloLedger contract(Contract<?> contract) {
@@ -66,6 +68,12 @@ public final class SoloLedger {
     /** Sets the ledger's parameters. */
     public SoloLedger parameters(Parameters value) {
         parameters = value;
+        return this;
+    }
+
+    /** Sets the governors; the contracts that they need are added with {@link #contract}. */
+    public SoloLedger governance(Governance value) {
+        governance = Optional.of(value);
         return this;
     }
 
@@ -132,7 +140,7 @@ public final class SoloLedger {
                         .sorted((a, b) -> a.id().compareTo(b.id()))
                         .toList(),
                 accounts,
-                Optional.empty());
+                governance);
     }
 
     /** What the node is made of. */

@@ -37,7 +37,10 @@ final class Documents {
             List<Metrics.Participation> validators,
             List<PeerEntry> peers,
             List<AccountName> governors,
+            List<QuotaEntry> quotas,
             Optional<Long> projectionLag) {}
+
+    record QuotaEntry(String organisation, long bytesPerDay, long bytesUsed, long stateBytes, long stateUsed) {}
 
     record PeerEntry(NodeId node, Optional<String> name, String address) {}
 

@@ -12,11 +12,13 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.GenesisJson;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.gateway.Documents.AccountName;
 import org.tallystick.gateway.Documents.GenesisDocument;
 import org.tallystick.gateway.Documents.HealthReport;
 import org.tallystick.gateway.Documents.NodeStatus;
 import org.tallystick.gateway.Documents.PeerEntry;
+import org.tallystick.gateway.Documents.QuotaEntry;
 import org.tallystick.gateway.Route.Worker;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Validator;
@@ -104,7 +106,17 @@ record NodeRoutes(Ledger ledger) {
                 now.validators(),
                 peers,
                 governors,
+                now.quotas().stream().map(NodeRoutes::entry).toList(),
                 now.projection().map(Projection.Lag::blocks));
+    }
+
+    private static QuotaEntry entry(QuotaUse use) {
+        return new QuotaEntry(
+                use.organisation(),
+                use.quota().bytesPerDay(),
+                use.bytesUsed(),
+                use.quota().stateBytes(),
+                use.stateUsed());
     }
 
     private HttpAnswer metrics() {

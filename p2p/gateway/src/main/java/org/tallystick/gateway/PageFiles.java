@@ -24,6 +24,7 @@ final class PageFiles {
             "/page.js",
             "/parts.js",
             "/views.js",
+            "/quotas.js",
             "/forms.js",
             "/data.js",
             "/words.js");

@@ -1,6 +1,7 @@
 // The screens. Each gives its title, then its content.
 import { Key, LedgerError, decodeCall, fromHex } from './tallystick.js';
 import { data, me } from './data.js';
+import { quotaCard } from './quotas.js';
 import { language } from './words.js';
 import { callForm, choice, control, depending, isGovernor, queryForm, send } from './forms.js';
 import {
@@ -223,6 +224,7 @@ async function nodes() {
     const { validators, peers, node, pending, storeBytes, projectionLag } = session.status;
     return [health(), card(t('validators'), quorum(session.status), table(t('validators'), ['name', 'state', 'proposed', 'signed'].map(word => t(word)),
       validators.map(one => [el('bdi', one.name), presence(one), number(one.proposed), number(one.signed)])), el('small', t('sinceStart'))),
+    quotaCard(session.status.quotas),
     card(t('thisNode'), facts([t('id'), el('code', node)], [t('waiting'), number(pending)], [t('disk'), `${number(Math.ceil(storeBytes / 1e6))} MB`],
       [t('behind'), projectionLag && number(projectionLag)],
       [t('peers'), peers.length ? peers.map(one => el('div', one.name ?? short(one.node), ' ', el('code.soft', one.address))) : t('none')]))];

@@ -26,6 +26,19 @@ export const WORDS = {
   yes: ['yes', 'ja'], no: ['no', 'nee'], unlimited: ['unlimited', 'onbeperkt'], you: ['{0} (you)', '{0} (u)'],
   issuedBy: ['issuer:', 'uitgever:'], together: ['The governors', 'Het bestuur'], details: ['Details', 'Details'], technical: ['For the operator', 'Voor de beheerder'],
 
+  quotas: ['Quotas', 'Quota'],
+  quotaOwner: ['Organisation', 'Organisatie'],
+  quotaDaily: ['Calls, per day', 'Opdrachten, per dag'],
+  quotaState: ['Stored data', 'Opgeslagen gegevens'],
+  quotaUse: ['{0} of {1}', '{0} van {1}'],
+  quotaLow: ['nearly used up', 'bijna op'],
+  quotaSpent: ['used up', 'op'],
+  noOrganisation: ['No organisation', 'Geen organisatie'],
+  quotaHint: [
+    'As of the last block. The daily quota refills evenly. Governance, stops and erasure have room of their own.',
+    'Stand bij het laatste blok. Het dagquotum groeit gelijkmatig aan. Bestuur, stops en wissen hebben eigen ruimte.',
+  ],
+
   Starting: ['The node starts. Wait a moment.', 'De node start. Wacht even.'],
   CatchingUp: ['The node fetches blocks that it missed. Wait a moment.', 'De node haalt gemiste blokken op. Wacht even.'],
   SnapshotSync: ['The node downloads the ledger. This can take a while.', 'De node downloadt het grootboek. Dit kan even duren.'],
@@ -140,6 +153,8 @@ export const WORDS = {
     'Het is nog niet bekend of dit is gelukt. Zoek het op voordat u het opnieuw verstuurt.'],
   NOT_FOUND: ['This node does not have this.', 'Deze node heeft dit niet.'],
   NO_PROJECTION: ['This node keeps no lists. Its operator can switch them on.', 'Deze node houdt geen lijsten bij. De beheerder kan ze aanzetten.'],
+  QUOTA_EXCEEDED: ['The quota of your organisation or account is used up. Try again later, or ask for more.',
+    'Het quotum van uw organisatie of account is op. Probeer het later opnieuw, of vraag om meer.'],
   NOT_ADMITTED: ['Your account is not admitted. Ask a gatekeeper.', 'Uw account is niet toegelaten. Vraag het een poortwachter.'],
   EXPIRED: ['The time is over. Check the clock of this device.', 'De tijd is verstreken. Controleer de klok van dit apparaat.'],
   CHANGED: ['The effect of this proposal has changed. Read it again.', 'Het gevolg van dit voorstel is veranderd. Lees het opnieuw.'],
@@ -164,5 +179,8 @@ export const DUTCH_NAMES = new Map(Object.entries({
   StopRecovery: 'herstel stoppen', RecoveryRequested: 'herstel gevraagd', RecoveryStopped: 'herstel gestopt', delegate: 'gevolmachtigde',
   delegates: 'gevolmachtigden', history: 'geschiedenis', requests: 'verzoeken', Release: 'versie uitbrengen', versions: 'versies',
   AdmitOrganisation: 'organisatie toelaten', AdmitNode: 'node toelaten', AdmitAccount: 'account toelaten', admitted: 'toegelaten',
+  SetQuota: 'quotum instellen', SetDefaultQuota: 'standaardquotum instellen', SetAccountQuota: 'account beperken',
+  QuotaSet: 'quotum ingesteld', AccountQuotaSet: 'account beperkt', AllQuotas: 'alle quota', QuotaOf: 'quotum',
+  quota: 'quotum', bytesPerDay: 'bytes per dag', stateBytes: 'bytes opslag',
   RemoveOrganisation: 'organisatie verwijderen', RemoveNode: 'node verwijderen', RemoveAccount: 'account verwijderen',
 }));

@@ -1,0 +1,163 @@
+package org.tallystick.contract.members;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Label;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.MaxBytes;
+
+/**
+ * The records of {@link MembersContract} that set and show quotas.
+ *
+ * <p>The ledger charges every transaction to its {@link Payer}, whether it succeeds or not. The charge is the bytes of the
+ * transaction, its receipt and the state that it writes, or its resource units if those are more.
+ */
+public abstract sealed class QuotaRecords extends RecordContract permits MembersContract {
+    /** The bytes a day of each {@linkplain Payer#isReserved reserved room}. Beyond them the organisation's quota pays. */
+    public static final long RESERVED_BYTES_PER_DAY = 8L << 20;
+
+    QuotaRecords(String id, int version) {
+        super(id, version);
+    }
+
+    /**
+     * What an organisation or an account may use.
+     *
+     * @param bytesPerDay from 0 to {@link #MAX}. All may be used at once; they come back evenly in 24 hours of block time
+     * @param stateBytes from 0 to {@link #MAX}: by how much its calls may grow the state in total. An entry counts 100 bytes
+     *     plus key and value; what its calls remove is subtracted
+     */
+    public record Quota(long bytesPerDay, long stateBytes) {
+        /** The highest value of either part, 1 PiB. */
+        public static final long MAX = 1L << 50;
+
+        /** The quota of each organisation until the governors decide otherwise: 4 GiB a day, and 4 GiB of state. */
+        public static final Quota DEFAULT = new Quota(4L << 30, 4L << 30);
+
+        /** Rejects a part that is out of bounds. */
+        public Quota {
+            if (bytesPerDay < 0 || bytesPerDay > MAX || stateBytes < 0 || stateBytes > MAX) {
+                throw new IllegalArgumentException(
+                        "a quota has 0 to " + MAX + " bytes, not " + bytesPerDay + " and " + stateBytes);
+            }
+        }
+    }
+
+    /**
+     * A quota, and how much of it is used.
+     *
+     * @param payer whose quota it is
+     * @param quota in force
+     * @param bytesUsed charged and not refilled yet; the last transaction may have taken it above the quota
+     * @param stateUsed by how many bytes the payer's calls have grown the state
+     * @param asOf the block time for which {@code bytesUsed} holds
+     */
+    public record QuotaUse(Payer payer, Quota quota, long bytesUsed, long stateUsed, Instant asOf) {
+        private static final long DAY_MS = Duration.ofDays(1).toMillis();
+        private static final long MAX_REFILL_MS = 1_000 * DAY_MS; // keeps the products below within a long
+
+        /** The name of the payer's organisation. */
+        public String organisation() {
+            return payer.organisation();
+        }
+
+        /** The bytes that may still be charged; negative after an overdraft. */
+        public long bytesLeft() {
+            return quota.bytesPerDay() - bytesUsed;
+        }
+
+        /** The bytes by which the state may still grow; negative after the quota was lowered below its use. */
+        public long stateLeft() {
+            return quota.stateBytes() - stateUsed;
+        }
+
+        /** The use at a later time, if nothing is charged until then. An earlier time changes nothing. */
+        public QuotaUse refilledAt(Instant time) {
+            if (!time.isAfter(asOf)) {
+                return this;
+            }
+            long elapsed = Math.min(time.toEpochMilli() - asOf.toEpochMilli(), MAX_REFILL_MS);
+            long perDay = quota.bytesPerDay();
+            long refill = perDay / DAY_MS * elapsed + perDay % DAY_MS * elapsed / DAY_MS;
+            return new QuotaUse(payer, quota, Math.max(0, bytesUsed - refill), stateUsed, time);
+        }
+    }
+
+    /** Sets the quota of organisations that have none of their own; only in a proposal. */
+    @Label(
+            in = "en",
+            value = "Give each organisation {quota.bytesPerDay} bytes a day and {quota.stateBytes} bytes of state.")
+    @Label(
+            in = "nl",
+            value = "Geef elke organisatie {quota.bytesPerDay} bytes per dag en {quota.stateBytes} bytes opslag.")
+    public record SetDefaultQuota(Quota quota) implements Call<Void> {}
+
+    /** Gives an organisation a quota of its own, or with an empty one the default again; only in a proposal. */
+    @Label(in = "en", value = "Set the quota of \"{organisation}\" to {quota}.")
+    @Label(in = "nl", value = "Stel het quotum van \"{organisation}\" in op {quota}.")
+    public record SetQuota(@MaxBytes(64) String organisation, Optional<Quota> quota) implements Call<Void> {}
+
+    /**
+     * Limits what an account takes of its organisation's quota; for a gatekeeper of the organisation. The use of an
+     * account is counted only while it has a limit.
+     *
+     * @param account empty for each account that has no limit of its own
+     * @param quota empty to lift the limit
+     */
+    @Label(in = "en", value = "Limit the account {account} (if none: each) of \"{organisation}\" to {quota}.")
+    @Label(in = "nl", value = "Beperk het account {account} (indien geen: elk) van \"{organisation}\" tot {quota}.")
+    public record SetAccountQuota(@MaxBytes(64) String organisation, Optional<AccountId> account, Optional<Quota> quota)
+            implements Call<Void> {}
+
+    /** The quotas of all organisations, each as of its last transaction; see {@link QuotaUse#refilledAt}. */
+    public record AllQuotas() implements Query<List<QuotaUse>> {}
+
+    /** The quota of an account's organisation, then the account's own if it has one; none when it is not admitted. */
+    public record QuotaOf(AccountId account) implements Query<List<QuotaUse>> {}
+
+    /** The governors have set the quota of an organisation, or without one the default. */
+    public record QuotaSet(Optional<Payer> payer, Optional<Quota> quota) implements Event {}
+
+    /** An organisation has set the limit of an account, or without one that of each account. */
+    public record AccountQuotaSet(@MaxBytes(64) String organisation, Optional<AccountId> account, Optional<Quota> quota)
+            implements Event {}
+
+    /** The call would grow the state beyond the quota of its sender's organisation, or beyond the sender's own. */
+    @Label(in = "en", value = "This needs {needed} bytes of state, and the quota has {left} left.")
+    @Label(in = "nl", value = "Hiervoor zijn {needed} bytes opslag nodig; het quotum heeft er nog {left}.")
+    public record StateQuotaExceeded(Payer payer, long needed, long left) implements Reason {}
+
+    /** An account wanted to set the quota of an organisation. */
+    @Label(in = "en", value = "Only the governors can set the quota of an organisation.")
+    @Label(in = "nl", value = "Alleen de bestuurders kunnen het quotum van een organisatie instellen.")
+    public record QuotaNeedsGovernors() implements Reason {}
+
+    /**
+     * What the state holds of a payer. Settings and use stand in one row, since every transaction reads both.
+     *
+     * @param quota its own, if it has one
+     * @param eachAccount of an organisation: the limit of accounts that have none of their own
+     */
+    record Budget(Optional<Quota> quota, Optional<Quota> eachAccount, long bytesUsed, long stateUsed, Instant asOf) {
+        static final Budget UNUSED = new Budget(Optional.empty(), Optional.empty(), 0, 0, Instant.EPOCH);
+
+        Budget withQuota(Optional<Quota> next) {
+            return new Budget(next, eachAccount, bytesUsed, stateUsed, asOf);
+        }
+
+        Budget withEachAccount(Optional<Quota> next) {
+            return new Budget(quota, next, bytesUsed, stateUsed, asOf);
+        }
+
+        QuotaUse use(Payer payer, Quota inForce) {
+            return new QuotaUse(payer, inForce, bytesUsed, stateUsed, asOf);
+        }
+    }
+}

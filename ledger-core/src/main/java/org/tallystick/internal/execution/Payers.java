@@ -1,0 +1,266 @@
+package org.tallystick.internal.execution;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.members.Directory;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.members.Payer.Purpose;
+import org.tallystick.contract.members.QuotaRecords;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contract.members.QuotaState;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Transaction;
+
+/**
+ * Decides who pays for a transaction. Reserved room needs both the kind of call and the standing to make it, so no account
+ * can use up the room of a role that it lacks. Safe for use by several threads.
+ */
+public final class Payers {
+    /** For a ledger without members, governors and roles. */
+    public static final Payers NONE = new Payers(() -> ContractSet.NONE, false);
+
+    private static final Payer EVERYONE = Payer.of("");
+    private static final Payer OUTSIDERS = new Payer(Purpose.OUTSIDERS, "", Optional.empty());
+    private static final Payer OBJECTORS = new Payer(Purpose.OBJECTION, "", Optional.empty());
+    static final Bill FREE = new Bill(EVERYONE, List.of());
+
+    private static final List<Bytes> STOP_CALLS = names(AccessContract.Stop.class, AccessContract.Resume.class);
+
+    /** What an organisation needs against one of its own accounts that has used up its quota. */
+    private static final List<Bytes> GATEKEEPING_CALLS = names(
+            MembersContract.RemoveAccount.class,
+            MembersContract.RemoveNode.class,
+            MembersContract.RemoveOrganisation.class,
+            QuotaRecords.SetAccountQuota.class);
+
+    /** The directory as it was last decoded, with the organisation of each node, and of each node's account. */
+    private record Roster(Bytes encoded, int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
+
+    private final Supplier<ContractSet> contracts;
+    private final boolean hasMembers;
+    private volatile Roster roster = new Roster(null, 1, Map.of(), Map.of());
+
+    /** With the contracts in force; {@code hasMembers} for a closed or hybrid network. */
+    public Payers(Supplier<ContractSet> contracts, boolean hasMembers) {
+        this.contracts = contracts;
+        this.hasMembers = hasMembers;
+    }
+
+    /** An encoded call begins with the name of its record and a zero byte. */
+    private static List<Bytes> names(Class<?>... calls) {
+        return Stream.of(calls)
+                .map(call -> Bytes.utf8(call.getSimpleName() + '\0'))
+                .toList();
+    }
+
+    private static boolean isOneOf(List<Bytes> names, Bytes call) {
+        return names.stream()
+                .anyMatch(name ->
+                        call.size() >= name.size() && call.slice(0, name.size()).equals(name));
+    }
+
+    /** Whether the ledger has organisations, and so quotas. */
+    public boolean hasMembers() {
+        return hasMembers;
+    }
+
+    /** Among how many organisations room is shared; at least one. */
+    public int organisations(StateReads state) {
+        return roster(state).organisations();
+    }
+
+    /** The organisation that runs a node, or null, by the state that was last asked about; so it never reads the store. */
+    public String lastKnownOrganisationOf(NodeId node) {
+        return roster.peers().get(node);
+    }
+
+    /** The payer of a transaction while its reserved room lasts. Reads no state for ordinary calls without members. */
+    public Payer of(Transaction body, StateReads state, long time) {
+        return reserved(body, state, time).orElseGet(() -> ordinary(body, state));
+    }
+
+    /**
+     * The payer of a transaction, and the quotas that it must fit.
+     *
+     * @param size of the encoded transaction in bytes
+     * @param time the block's timestamp, or the present for a block to come
+     */
+    public Bill bill(Transaction body, int size, StateReads state, long time) {
+        Optional<Payer> reserved = reserved(body, state, time);
+        if (!hasMembers) {
+            return reserved.isEmpty() ? FREE : new Bill(reserved.get(), List.of());
+        }
+        if (reserved.isEmpty()) {
+            return bill(ordinary(body, state), body.sender(), state, time);
+        }
+        Bill first = bill(reserved.get(), body.sender(), state, time);
+        if (first.shortfall(body, size).isEmpty()) {
+            return first;
+        }
+        Payer next = ordinary(body, state);
+        return next.equals(OUTSIDERS) ? first : bill(next, body.sender(), state, time);
+    }
+
+    /** The quotas that a sender's transactions must fit when a payer pays for them. */
+    public Bill bill(Payer payer, AccountId sender, StateReads state, long time) {
+        List<QuotaUse> quotas = new ArrayList<>(2);
+        if (hasMembers && payer.purpose() != Purpose.OBJECTION) {
+            for (QuotaUse use : QuotaState.of(state.of(MembersContract.ID), payer, sender)) {
+                quotas.add(use.refilledAt(Instant.ofEpochMilli(time)));
+            }
+        }
+        return new Bill(payer, quotas);
+    }
+
+    private Payer ordinary(Transaction body, StateReads state) {
+        if (!hasMembers) {
+            return EVERYONE;
+        }
+        return nodeOrganisation(body, state)
+                .or(() -> MembersState.organisationOf(state.of(MembersContract.ID), body.sender()))
+                .map(Payer::of)
+                .orElse(OUTSIDERS);
+    }
+
+    private Optional<Payer> reserved(Transaction body, StateReads state, long time) {
+        ContractId contract = body.contract();
+        if (contract.equals(GovernanceContract.ID)) {
+            return isGovernor(body.sender(), state) ? alone(Purpose.GOVERNANCE, body) : Optional.empty();
+        } else if (contract.equals(RegistryContract.ID)) {
+            return isValidator(body.sender(), state) ? alone(Purpose.NODES, body) : Optional.empty();
+        } else if (contract.equals(AccessContract.ID) && isOneOf(STOP_CALLS, body.call())) {
+            return hasMembers
+                    ? byRole(Purpose.STOP, AccessContract.STOPPER, body, state, time)
+                    : stopperWithoutMembers(body, state, time);
+        } else if (contract.equals(AttachmentsContract.ID)) {
+            return nodeOrganisation(body, state)
+                    .map(name -> new Payer(Purpose.NODES, name, Optional.empty()))
+                    .or(() -> byRole(Purpose.ERASURE, AttachmentsContract.CONTROLLER, body, state, time))
+                    .or(() -> byRole(Purpose.ERASURE, AttachmentsContract.LEGAL_HOLD, body, state, time));
+        } else if (contract.equals(MembersContract.ID) && isOneOf(GATEKEEPING_CALLS, body.call())) {
+            return byRole(Purpose.GATEKEEPING, MembersContract.GATEKEEPER, body, state, time);
+        } else if (contract.equals(AccountsContract.ID) && hasMembers && isObjection(body, state)) {
+            return Optional.of(OBJECTORS);
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Payer> alone(Purpose purpose, Transaction body) {
+        return Optional.of(new Payer(purpose, "", Optional.of(body.sender())));
+    }
+
+    private boolean isGovernor(AccountId sender, StateReads state) {
+        return contracts.get().has(GovernanceContract.ID)
+                && GovernanceState.governance(state.of(GovernanceContract.ID))
+                        .find(sender)
+                        .isPresent();
+    }
+
+    private static boolean isValidator(AccountId sender, StateReads state) {
+        return GovernanceState.decided(state.of(GovernanceContract.ID))
+                .flatMap(config -> RegistryState.votingKey(config.validators(), sender))
+                .isPresent();
+    }
+
+    private boolean isObjection(Transaction body, StateReads state) {
+        return BuiltInContracts.ACCOUNTS.isObjection(body, reader(AccountsContract.ID, state));
+    }
+
+    /** The room is the organisation's and not the holder's, as an admin can make any number of holders. */
+    private Optional<Payer> byRole(Purpose purpose, String role, Transaction body, StateReads state, long time) {
+        if (!hasMembers) {
+            return Optional.empty();
+        }
+        return MembersState.organisationOf(state.of(MembersContract.ID), body.sender())
+                .filter(name -> hasRole(body.sender(), role, name, state, time))
+                .map(name -> new Payer(purpose, name, Optional.empty()));
+    }
+
+    /** Without members only the call says for which organisation its sender speaks. */
+    private Optional<Payer> stopperWithoutMembers(Transaction body, StateReads state, long time) {
+        Object call;
+        try {
+            call = BuiltInContracts.ACCESS.decode(body.call());
+        } catch (ContractRevert malformed) {
+            return Optional.empty();
+        }
+        AccessContract.Veto veto =
+                call instanceof AccessContract.Stop stop ? stop.veto() : ((AccessContract.Resume) call).veto();
+        return hasRole(body.sender(), AccessContract.STOPPER, veto.organisation(), state, time)
+                ? Optional.of(new Payer(Purpose.STOP, veto.organisation(), Optional.empty()))
+                : Optional.empty();
+    }
+
+    private boolean hasRole(AccountId account, String role, String scope, StateReads state, long time) {
+        AccessContract.RequireRole question;
+        try {
+            question = new AccessContract.RequireRole(account, role, scope, Amount.ZERO, Instant.ofEpochMilli(time));
+        } catch (IllegalArgumentException noScope) {
+            return false;
+        }
+        try {
+            BuiltInContracts.ACCESS.answer(question, reader(AccessContract.ID, state));
+            return true;
+        } catch (ContractRevert missing) {
+            return false;
+        }
+    }
+
+    private StateReader reader(ContractId contract, StateReads state) {
+        return new ContractStateReader(contracts.get(), contract, state::get);
+    }
+
+    private Optional<String> nodeOrganisation(Transaction body, StateReads state) {
+        return body.contract().equals(AttachmentsContract.ID)
+                ? Optional.ofNullable(roster(state).nodes().get(body.sender()))
+                : Optional.empty();
+    }
+
+    private Roster roster(StateReads state) {
+        Roster known = roster;
+        if (!hasMembers) {
+            return known;
+        }
+        Optional<Bytes> encoded = state.of(MembersContract.ID).get(QuotaState.DIRECTORY);
+        if (Objects.equals(known.encoded(), encoded.orElse(null))) {
+            return known;
+        }
+        Directory directory = MembersState.directory(key -> encoded); // a second read might find a later one
+        Map<NodeId, String> peers = new HashMap<>();
+        Map<AccountId, String> nodes = new HashMap<>();
+        for (Directory.Organisation organisation : directory.organisations()) {
+            for (NodeId node : organisation.nodes()) {
+                peers.put(node, organisation.name());
+                nodes.put(AccountCodec.idOf(node.key()), organisation.name());
+            }
+        }
+        known = new Roster(
+                encoded.orElse(null), Math.max(1, directory.organisations().size()), peers, nodes);
+        roster = known;
+        return known;
+    }
+}

@@ -1,0 +1,326 @@
+package org.tallystick.internal.mempool;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.Rejection.Reason;
+import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.internal.execution.Bill;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Transaction;
+
+/**
+ * Divides the room of the mempool among payers. Half of it is open to all. The other half is divided equally among the
+ * organisations, so each finds room whatever the others send, and nothing is evicted to make room. Reserved payers have a
+ * small room each, beside the limits. Guarded by the mempool.
+ */
+final class MempoolShares {
+    private static final Room RESERVED = new Room(64, 512 << 10);
+
+    /** For how long after its last transaction a payer is expected to send another. */
+    private static final long ACTIVE_MS = 2_000;
+
+    /** A bound on transactions and their bytes. */
+    private record Room(int count, long bytes) {
+        Room dividedBy(int parts) {
+            return new Room(count / parts, bytes / parts);
+        }
+
+        boolean holds(int transactions, long theirBytes) {
+            return transactions <= count && theirBytes <= bytes;
+        }
+
+        boolean takes(Holdings held, int size) {
+            return holds(held.count() + 1, held.bytes() + size);
+        }
+    }
+
+    /** What is held of one payer. */
+    private record Share(Payer payer, Holdings held, Map<AccountId, Sender> senders) {}
+
+    /** What is held of one account within a share. */
+    private static final class Sender {
+        final Share share;
+        final Holdings held;
+        boolean limited; // it had a quota of its own when it last sent
+        List<EncodedTransaction> collected; // only during candidates()
+
+        Sender(Share share) {
+            this.share = share;
+            this.held = new Holdings(share.held());
+        }
+    }
+
+    /** A transaction in the mempool. */
+    static final class Held {
+        final EncodedTransaction transaction;
+        final long since;
+        private final Sender sender;
+        private boolean ready;
+
+        private Held(EncodedTransaction transaction, long since, Sender sender) {
+            this.transaction = transaction;
+            this.since = since;
+            this.sender = sender;
+        }
+
+        Transaction body() {
+            return transaction.transaction().body();
+        }
+
+        long sequence() {
+            return body().sequence();
+        }
+
+        Payer payer() {
+            return sender.share.payer();
+        }
+
+        void setReady(boolean now) {
+            if (ready != now) {
+                ready = now;
+                sender.held.makeReady(now ? 1 : -1, transaction.size());
+            }
+        }
+    }
+
+    /** Gives the quotas of a sender as they are now. */
+    interface Bills {
+        Bill of(Payer payer, AccountId sender);
+    }
+
+    private final Room room;
+    private final int maxPerSender;
+    private final boolean hasMembers;
+    private final Holdings ordinary = new Holdings(null);
+    private final Holdings reserved = new Holdings(null);
+    private final Map<Payer, Share> shares = new HashMap<>();
+    private Payer latest;
+    private long latestAt;
+    private long activeOtherUntil = Long.MIN_VALUE;
+
+    MempoolShares(MempoolLimits limits, boolean hasMembers) {
+        this.room = new Room(limits.maxTransactions(), limits.maxBytes());
+        this.maxPerSender = limits.maxPerSender();
+        this.hasMembers = hasMembers;
+    }
+
+    /**
+     * Why a transaction finds no room; empty when it does.
+     *
+     * @param parked whether it would wait behind a gap
+     * @param organisations how many the ledger has
+     */
+    Optional<Rejection> check(EncodedTransaction transaction, Bill bill, boolean parked, int organisations) {
+        Transaction body = transaction.transaction().body();
+        Payer payer = bill.payer();
+        Share share = shares.containsKey(payer) ? shares.get(payer) : newShare(payer);
+        Sender sender = share.senders().get(body.sender());
+        Holdings ofSender = sender == null ? new Holdings(null) : sender.held;
+        for (QuotaUse use : bill.quotas()) {
+            long pending = payer.isReserved() ? 0 : cost(use.payer().equals(payer) ? share.held() : ofSender);
+            Optional<String> shortfall = Bill.shortfall(use, body, transaction.size(), pending);
+            if (shortfall.isPresent()) {
+                return reject(Reason.QUOTA_EXCEEDED, shortfall.get());
+            }
+        }
+        Holdings held = share.held();
+        int size = transaction.size();
+        if (parked && !parkingRoom(payer, organisations).holds(held.parked() + 1, held.parkedBytes() + size)) {
+            return reject(
+                    Reason.POOL_FULL,
+                    "the node holds " + held.parked() + " transactions" + whose()
+                            + " that wait for earlier ones; send the missing ones first");
+        }
+        if (!hasRoom(share, size, organisations)) {
+            return reject(
+                    Reason.POOL_FULL,
+                    "the node holds " + held.count() + " transactions" + whose() + " already; retry later");
+        }
+        int max = payer.isReserved() ? Math.min(maxPerSender, RESERVED.count() / 2) : maxPerSender;
+        return ofSender.count() < max
+                ? Optional.empty()
+                : reject(Reason.SENDER_LIMIT, "the node holds " + max + " transactions of this sender already");
+    }
+
+    private String whose() {
+        return hasMembers ? " of this payer" : "";
+    }
+
+    private static Optional<Rejection> reject(Reason reason, String message) {
+        return Optional.of(new Rejection(reason, message));
+    }
+
+    /** The least that the ready transactions will be charged. Parked ones do not count, as they may never be. */
+    private static long cost(Holdings held) {
+        return held.readyBytes() + (long) held.ready() * Bill.OVERHEAD;
+    }
+
+    private boolean hasRoom(Share share, int size, int organisations) {
+        Holdings held = share.held();
+        if (share.payer().isReserved()) {
+            return room.takes(reserved, size) && (held.count() == 0 || RESERVED.takes(held, size));
+        }
+        return room.takes(ordinary, size)
+                && (held.count() == 0
+                        || room.dividedBy(2).takes(ordinary, size)
+                        || ownRoom(share.payer(), organisations).takes(held, size));
+    }
+
+    private Room ownRoom(Payer payer, int organisations) {
+        if (payer.isReserved()) {
+            return RESERVED;
+        }
+        return hasMembers ? room.dividedBy(2 * organisations) : room;
+    }
+
+    /** Parked transactions cost their senders nothing and may stay for their whole lifetime, so they get half at most. */
+    private Room parkingRoom(Payer payer, int organisations) {
+        Room own = ownRoom(payer, organisations);
+        return own.dividedBy(payer.isReserved() ? 4 : 2); // one sender gets half of a reserved room
+    }
+
+    /** Whether the payer of a transaction has more parked than it may, since transactions before them have left. */
+    boolean isOverParked(Held transaction, int organisations) {
+        Holdings held = transaction.sender.share.held();
+        return !parkingRoom(transaction.payer(), organisations).holds(held.parked(), held.parkedBytes());
+    }
+
+    private Share newShare(Payer payer) {
+        return new Share(payer, new Holdings(payer.isReserved() ? reserved : ordinary), new HashMap<>());
+    }
+
+    /** Counts a transaction, as not ready. */
+    Held add(EncodedTransaction transaction, Bill bill, long since) {
+        Payer payer = bill.payer();
+        Share share = shares.computeIfAbsent(payer, this::newShare);
+        Sender sender =
+                share.senders().computeIfAbsent(transaction.transaction().body().sender(), none -> new Sender(share));
+        sender.limited = bill.quotas().size() > 1;
+        sender.held.hold(1, transaction.size());
+        if (!payer.isReserved()) {
+            if (latest != null && !latest.equals(payer)) {
+                activeOtherUntil = latestAt + ACTIVE_MS;
+            }
+            latest = payer;
+            latestAt = since;
+        }
+        return new Held(transaction, since, sender);
+    }
+
+    void remove(Held gone) {
+        gone.setReady(false);
+        gone.sender.held.hold(-1, gone.transaction.size());
+        Share share = gone.sender.share;
+        if (gone.sender.held.count() == 0) {
+            share.senders().remove(gone.body().sender());
+        }
+        if (share.senders().isEmpty()) {
+            shares.remove(share.payer());
+        }
+    }
+
+    int ready() {
+        return ordinary.ready() + reserved.ready();
+    }
+
+    /** Whether a second organisation has sent a transaction shortly before the latest one. */
+    boolean isContended() {
+        return latestAt < activeOtherUntil;
+    }
+
+    /**
+     * How many ready transactions would be ordered before a sender's next one, since payers take turns, and so do the
+     * accounts of a payer.
+     *
+     * @param unchecked transactions of the payer that are on their way into the mempool
+     */
+    int ahead(Payer payer, AccountId account, int unchecked) {
+        Share own = shares.get(payer);
+        long turns = unchecked;
+        if (own != null) {
+            Sender sender = own.senders().get(account);
+            long rounds = 1L + (sender == null ? 0 : sender.held.ready());
+            turns += Math.min(own.held().ready(), rounds * own.senders().size());
+        }
+        long ahead = turns;
+        for (Share other : shares.values()) {
+            ahead += other.payer().equals(payer) ? 0 : Math.min(other.held().ready(), turns);
+        }
+        return (int) ahead;
+    }
+
+    /** By payer and sender, the bills that may no longer cover all that is held. Reads one for each limited sender. */
+    Map<Payer, Map<AccountId, Bill>> runningShort(Bills bills) {
+        Map<Payer, Map<AccountId, Bill>> found = new HashMap<>();
+        for (Share share : shares.values()) {
+            Bill common = null; // serves all senders without a quota of their own
+            for (Map.Entry<AccountId, Sender> sender : share.senders().entrySet()) {
+                Bill bill = common;
+                if (bill == null || sender.getValue().limited) {
+                    bill = bills.of(share.payer(), sender.getKey());
+                    common = bill.quotas().size() > 1 ? common : bill;
+                }
+                if (!covers(bill, sender.getValue().held)) {
+                    found.computeIfAbsent(share.payer(), none -> new HashMap<>())
+                            .put(sender.getKey(), bill);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean covers(Bill bill, Holdings held) {
+        for (QuotaUse use : bill.quotas()) {
+            if (use.bytesLeft() < held.bytes() + Bill.OVERHEAD || use.stateLeft() < Bill.LANE_BYTES) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** See {@link Mempool#candidates}. The order depends on that of the lanes alone. */
+    List<List<EncodedTransaction>> candidates(Collection<PendingLane> lanes, int max) {
+        Map<Payer, List<Sender>> byPayer = new LinkedHashMap<>();
+        for (PendingLane lane : lanes) {
+            for (Held held : lane.ready()) {
+                Sender sender = held.sender;
+                if (sender.collected == null) {
+                    sender.collected = new ArrayList<>(sender.held.ready());
+                    byPayer.computeIfAbsent(held.payer(), none -> new ArrayList<>())
+                            .add(sender);
+                }
+                sender.collected.add(held.transaction);
+            }
+        }
+        return byPayer.entrySet().stream()
+                .sorted(Comparator.comparing(share -> !share.getKey().isReserved()))
+                .map(share -> inTurns(share.getValue(), max))
+                .toList();
+    }
+
+    private static List<EncodedTransaction> inTurns(List<Sender> senders, int max) {
+        List<List<EncodedTransaction>> queues = new ArrayList<>(senders.size());
+        for (Sender sender : senders) {
+            queues.add(sender.collected);
+            sender.collected = null;
+        }
+        List<EncodedTransaction> ordered = new ArrayList<>();
+        for (int round = 0; !queues.isEmpty() && ordered.size() < max; round++) {
+            for (List<EncodedTransaction> queue : queues) {
+                ordered.add(queue.get(round));
+            }
+            int taken = round + 1;
+            queues.removeIf(queue -> queue.size() == taken);
+        }
+        return ordered.subList(0, Math.min(max, ordered.size()));
+    }
+}

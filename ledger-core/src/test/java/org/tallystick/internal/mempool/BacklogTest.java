@@ -1,0 +1,33 @@
+package org.tallystick.internal.mempool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** A source that floods the queue of signature checks leaves room for the others. */
+class BacklogTest {
+    private final Backlog backlog = new Backlog(100, 10_000);
+
+    private int fill(String source, int size) {
+        int taken = 0;
+        while (backlog.reserve(source, size)) {
+            taken++;
+        }
+        return taken;
+    }
+
+    @Test
+    void eachSourceGetsHalfOfThePlacesThatAreLeft() {
+        assertThat(fill("hostile", 1)).isEqualTo(50);
+        assertThat(fill("honest", 1)).isEqualTo(25);
+        backlog.release("hostile", 1);
+        assertThat(backlog.reserve("hostile", 1)).isFalse();
+        assertThat(backlog.count()).isEqualTo(74);
+    }
+
+    @Test
+    void largeTransactionsGetHalfOfTheBytes() {
+        assertThat(fill("hostile", 1_000)).isEqualTo(5);
+        assertThat(backlog.reserve("honest", 1_000)).isTrue();
+    }
+}
