@@ -3,14 +3,15 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import test from 'node:test';
-import { Key, connect, decode, encode, encodeCall, fromHex, readGenesis, signStatement, signTransaction, stateRoot, toHex, verifyProof } from './tallystick.mjs';
+import { Key, connect, decode, encode, encodeCall, fromHex, readCheckpoint, readGenesis, signStatement, signTransaction, stateRoot, toHex, verifyProof } from './tallystick.mjs';
 
 const file = name => readFileSync(`${process.env.VECTORS}/${name}`, 'utf8');
 const values = name => Object.fromEntries(file(`formats/${name}`).split('\n').map(line => line.split(' = ')));
 const [v, T, times32] = [values('v1.txt'), 1_700_000_000_000, byte => byte.repeat(32)];
 const seeded = byte => Key.fromPem(Buffer.from(`302e020100300506032b657004220420${times32(byte)}`, 'hex').toString('base64'));
 const [A, B, key] = await Promise.all(['11', '22', '01'].map(seeded));
-const client = await connect(process.env.GATEWAY, { key });
+const acceptRecoveries = [readFileSync('recovery', 'utf8')];
+const client = await connect(process.env.GATEWAY, { key, acceptRecoveries });
 const give = (order, note = '') => client.call('grants', 'Give', { order, to: A.account, amount: 5n, purpose: 'SPORT', note, ages: [] });
 const sealed = body => Buffer.concat([body, createHash('sha256').update(body).digest()]);
 
@@ -96,7 +97,7 @@ test('no byte of a proof can change, and no signature be left out', async () => 
       if (i === unsigned) i += 164;
       const forged = Buffer.from(proof.subarray(0, -32));
       forged[i] ^= 1;
-      await assert.rejects(verifyProof(client.genesis, sealed(forged)), { reason: 'BAD_PROOF' }, `byte ${i}`);
+      await assert.rejects(verifyProof(client.genesis, sealed(forged), { acceptRecoveries }), { reason: 'BAD_PROOF' }, `byte ${i}`);
     }
   }
   const body = Buffer.from((await client.proveBlock(1)).file.subarray(0, -32));
@@ -106,10 +107,38 @@ test('no byte of a proof can change, and no signature be left out', async () => 
   await assert.rejects(verifyProof(client.genesis, sealed(Buffer.concat([body.subarray(0, end - 67), Buffer.of(0), body.subarray(end)]))), /too few/);
 });
 
+test('a recovery is followed only when its id is accepted, and is named either way', async () => {
+  const { file, recoveries } = await client.proveTransaction((await give(1)).id);
+  assert.deepEqual(recoveries.map(({ id, signers }) => [id, signers.toSorted()]), [
+    [acceptRecoveries[0], ['Foundation', 'Municipality']],
+  ]);
+  const rejection = { reason: 'RECOVERY_NOT_ACCEPTED', recovery: recoveries[0] };
+  await assert.rejects(verifyProof(client.genesis, file), rejection);
+  await assert.rejects(verifyProof(client.genesis, file, { acceptRecoveries: [times32('00')] }), rejection);
+});
+
+test('a checkpoint withdraws the keys of earlier epochs, and old blocks can still be proven', async () => {
+  const checkpoint = readFileSync('checkpoint');
+  const later = await connect(process.env.GATEWAY, { key, checkpoint });
+  const byOldValidators = await client.proveBlock(1);
+  await assert.rejects(verifyProof(client.genesis, byOldValidators.file, { checkpoint }), { reason: 'BAD_PROOF' });
+  assert.equal((await later.proveBlock(1)).hash, byOldValidators.hash);
+
+  const trusted = readCheckpoint(checkpoint);
+  const whole = await client.proveBlock(trusted.height);
+  assert.equal(toHex(whole.checkpoint), toHex(checkpoint));
+  assert.deepEqual((await verifyProof(client.genesis, whole.file, { checkpoint })).recoveries, []);
+  const altered = hash => fromHex(toHex(checkpoint).replace(hash, times32('11')));
+  await assert.rejects(verifyProof(client.genesis, whole.file, { checkpoint: altered(trusted.block) }), /contradicts/);
+  await assert.rejects(connect(process.env.GATEWAY, { key, checkpoint: altered(trusted.chainId) }), {
+    reason: 'WRONG_CHAIN',
+  });
+});
+
 test('a gateway cannot swap the ledger, a schema or the subject of a proof', async () => {
   await lying((url, honest) => url.endsWith('genesis') ? Promise.resolve(Response.json({ encoded: v.genesis })) : honest(),
     () => assert.rejects(connect(process.env.GATEWAY, { key, chainId: client.chainId }), { reason: 'WRONG_CHAIN' }));
-  const misled = await connect(process.env.GATEWAY, { key });
+  const misled = await connect(process.env.GATEWAY, { key, acceptRecoveries });
   misled.contracts.get('token').types.Issue.reverse();
   misled.contracts.get('later').types.Echo[0].type = 'long';
   assert.equal((await misled.schema('token')).types.Issue[0].name, 'symbol');

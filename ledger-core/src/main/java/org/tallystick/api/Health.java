@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.RecoveryNotice;
 
 /** The state of a node. */
 public sealed interface Health {
@@ -34,8 +35,8 @@ public sealed interface Health {
      * @param clock what is wrong with a clock, if the host's differs from the ledger's time by more than 5 s
      * @param lacks versions that the governors have released and this node does not have; it stops when one comes into force
      * @param projection its lag, when it has failed or has been behind for 5 s
-     * @param services the warnings about calls that it has rejected lately for lack of room, and the
-     *     {@linkplain LedgerService#warnings() warnings} of its services, such as the gateway
+     * @param services the warnings about a recovery that it does not follow, about calls that it has rejected lately for lack
+     *     of room, and the {@linkplain LedgerService#warnings() warnings} of its services, such as the gateway
      */
     record Running(
             Role role,
@@ -229,6 +230,15 @@ public sealed interface Health {
             @Override
             public String suggestion() {
                 return missing.suggestion();
+            }
+        }
+
+        /** The node makes no progress, and a peer offers a recovery that the operator has not accepted. */
+        record RecoveryPending(RecoveryNotice recovery) implements StallReport {
+            @Override
+            public String suggestion() {
+                return "A peer offers the " + recovery.describe() + ". Ask the present governors for its id, since"
+                        + " former ones can sign a recovery too. If they confirm it, accept it at this node.";
             }
         }
 

@@ -19,7 +19,9 @@ import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.OwnThread;
 import org.tallystick.spi.runtime.SystemRuntime;
@@ -44,6 +46,8 @@ public final class LedgerBuilder {
     private Transport transport;
     private ConsensusEngine engine;
     private SignatureProvider signatures = SignatureProvider.AUTO;
+    private final List<Hash> recoveries = new ArrayList<>();
+    private Optional<Checkpoint> checkpoint = Optional.empty();
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Clock clock = SystemRuntime.CLOCK;
     private Retention retention = Retention.ALL_BLOCKS;
@@ -172,6 +176,22 @@ public final class LedgerBuilder {
     }
 
     /**
+     * A block that this node trusts, from {@link LedgerGovernance#checkpoint} of a node that you trust. A node below it
+     * begins with a snapshot that the checkpoint proves, whatever {@link #snapshotSyncAbove} says, so validators and
+     * governors of earlier epochs cannot lead it onto a branch. Without this call a new node trusts the genesis.
+     */
+    public LedgerBuilder checkpoint(Checkpoint value) {
+        checkpoint = Optional.of(value);
+        return this;
+    }
+
+    /** Adds a recovery that this node may follow, as {@link LedgerGovernance#acceptRecovery} does for an open one. */
+    public LedgerBuilder acceptRecovery(Hash id) {
+        recoveries.add(Objects.requireNonNull(id, "id"));
+        return this;
+    }
+
+    /**
      * Opens the node. Blocks while the store is opened and until the node listens, not until it has peers. An interrupt of
      * the calling thread has no effect.
      *
@@ -186,7 +206,7 @@ public final class LedgerBuilder {
         require(transport, "transport");
         require(engine, "engine");
 
-        return HostEnvironment.open(() -> OwnThread.call(
+        Ledger ledger = HostEnvironment.open(() -> OwnThread.call(
                 "open",
                 () -> NodeSupervisor.open(
                         NodeConfig.production(
@@ -198,7 +218,7 @@ public final class LedgerBuilder {
                                 engine,
                                 contracts,
                                 signatures,
-                                syncLimits,
+                                syncLimits.with(checkpoint),
                                 clock),
                         retention,
                         onStoreDamage,
@@ -206,6 +226,8 @@ public final class LedgerBuilder {
                         Stream.concat(services.stream(), attachments.stream().map(Supplier::get))
                                 .toList(),
                         true)));
+        recoveries.forEach(ledger.governance()::acceptRecovery);
+        return ledger;
     }
 
     private static void require(Object part, String name) {

@@ -14,7 +14,9 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.model.Evidence;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.proof.Checkpoint;
 
 /** How governors make calls together, and so change validators, parameters, roles, members and contracts. */
 public interface LedgerGovernance {
@@ -56,7 +58,7 @@ public interface LedgerGovernance {
      */
     Optional<Readiness> readiness(Duration validFor);
 
-    /** The validators and parameters of an epoch, or empty when it has not begun here. */
+    /** The configuration of an epoch, or empty when it has not begun here. */
     CompletableFuture<Optional<LedgerConfig>> config(long epoch);
 
     /**
@@ -66,8 +68,23 @@ public interface LedgerGovernance {
     List<Evidence> evidence();
 
     /**
-     * Recovers a ledger without quorum, by a certificate for new validators that enough governors have signed. Call it on
-     * one node whose last final block is the one that the certificate names; peers follow.
+     * Recovers a ledger without quorum, by a certificate for new validators that enough governors of this epoch have
+     * signed. Call it on a node whose last final block is the one that the certificate names. The call is this operator's
+     * consent, also while a quorum works; every other node needs its own, by this call or {@link #acceptRecovery}.
      */
     CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate);
+
+    /**
+     * Consents to a recovery: the node follows it when a peer offers it, and follows none without consent. The consent lasts
+     * until the ledger is closed; a node that has followed needs it again only for an empty store. Does not block.
+     *
+     * @param id {@code RecoveryStatement.id}, as the present governors confirm it
+     */
+    void acceptRecovery(Hash id);
+
+    /**
+     * The last final block and the configuration after it, for verifiers and new nodes. With it they trust no key of an
+     * earlier epoch. Does not block.
+     */
+    Checkpoint checkpoint();
 }

@@ -10,7 +10,7 @@ import org.tallystick.model.Hash;
  *
  * @param what the statement to prove
  * @param sinceEpoch the epoch that the reader trusts already, from 0: the proof leads from there to the block, so that a
- *     reader with a checkpoint of a later epoch gets a shorter one
+ *     reader with a checkpoint of a later epoch gets a shorter one, and an older block is attested by the validators of that epoch
  */
 public record ProofRequest(What what, long sinceEpoch) {
     /** Rejects null and a negative epoch. */

@@ -1,5 +1,6 @@
 package org.tallystick.codec;
 
+import java.util.Optional;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -9,7 +10,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** The canonical encoding of validators and parameters, and their hash in headers. */
+/** The canonical encoding of validators, parameters and governors, and their hash in headers. */
 public final class ConfigCodec {
     private static final int VERSION = 1;
 
@@ -18,20 +19,14 @@ public final class ConfigCodec {
 
     private ConfigCodec() {}
 
-    /** SHA-256 of the ASCII text {@code "tallystick/conf "}, the encoded validator set and the encoded parameters. */
-    public static Hash hash(ValidatorSet validators, Parameters parameters) {
+    /** The hash that headers state: SHA-256 of the ASCII text {@code "tallystick/conf "} and the encoded configuration. */
+    public static Hash hash(LedgerConfig config) {
         CanonicalWriter out = new CanonicalWriter(1024).raw(HASH_TAG);
-        write(validators, out);
-        write(parameters, out);
+        write(config, out);
         return Sha256.hash(out.toArray());
     }
 
-    /** The hash that headers state of a configuration. */
-    public static Hash hash(LedgerConfig config) {
-        return hash(config.validators(), config.parameters());
-    }
-
-    /** Encodes a configuration: validator set, parameters. */
+    /** Encodes a configuration: validator set, parameters, governors. */
     public static Bytes encode(LedgerConfig config) {
         return new CanonicalWriter(1024).part(out -> write(config, out)).toBytes();
     }
@@ -45,12 +40,20 @@ public final class ConfigCodec {
     public static void write(LedgerConfig config, CanonicalWriter out) {
         write(config.validators(), out);
         write(config.parameters(), out);
+        out.u8(config.governance().isPresent() ? 1 : 0);
+        config.governance().ifPresent(governance -> GovernanceCodec.write(governance, out));
     }
 
     /** Reads a configuration from something larger. */
     public static LedgerConfig read(CanonicalReader in) throws MalformedException {
         ValidatorSet validators = readValidators(in);
-        return new LedgerConfig(validators, readParameters(in));
+        Parameters parameters = readParameters(in);
+        int governed = in.u8("presence of governors");
+        if (governed > 1) {
+            throw new MalformedException("the presence of governors is 0 or 1, not " + governed);
+        }
+        return new LedgerConfig(
+                validators, parameters, governed == 1 ? Optional.of(GovernanceCodec.read(in)) : Optional.empty());
     }
 
     static void write(ValidatorSet validators, CanonicalWriter out) {

@@ -47,7 +47,7 @@ public final class GenesisJson {
             "contracts",
             "accounts");
     private static final Set<String> GOVERNED_GENESIS = with(GENESIS, "governance");
-    private static final Set<String> GOVERNANCE = names("governors", "threshold", "recovery_threshold");
+    private static final Set<String> GOVERNANCE = names("governors", "threshold", "recovery_threshold", "delay_ms");
     private static final Set<String> GOVERNOR = names("name", "account", "recovery_key");
     private static final Set<String> VALIDATOR = names("name", "key", "node");
     private static final Set<String> CONTRACT = names("id", "version");
@@ -124,7 +124,8 @@ public final class GenesisJson {
         return object.make(() -> new Governance(
                 governors,
                 in.get("threshold").natural(),
-                in.get("recovery_threshold").natural()));
+                in.get("recovery_threshold").natural(),
+                in.get("delay_ms").number(0, Governance.MAX_DELAY_MS)));
     }
 
     private static ValidatorSet validators(JsonNode list) throws MalformedException {

@@ -55,9 +55,14 @@ final class GenesisPrinter {
                 .map(one -> object("name", one.name(), "account", one.account(), "recovery_key", one.recoveryKey()))
                 .toList();
         return object(
-                "governors", governors,
-                "threshold", governance.threshold(),
-                "recovery_threshold", governance.recoveryThreshold());
+                "governors",
+                governors,
+                "threshold",
+                governance.threshold(),
+                "recovery_threshold",
+                governance.recoveryThreshold(),
+                "delay_ms",
+                governance.delayMs());
     }
 
     private static Object contract(ContractRef contract) {

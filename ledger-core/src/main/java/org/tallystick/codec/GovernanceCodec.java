@@ -5,7 +5,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 
-/** The canonical encoding of a ledger's governors, in the genesis and in the state. */
+/** The canonical encoding of a ledger's governors, in the genesis and in a configuration. */
 public final class GovernanceCodec {
     private static final int VERSION = 1;
     private static final int MAX_NAME = 64;
@@ -17,7 +17,7 @@ public final class GovernanceCodec {
         for (Governor governor : governance.governors()) {
             out.text(governor.name()).hash(governor.account().hash()).publicKey(governor.recoveryKey());
         }
-        out.u8(governance.threshold()).u8(governance.recoveryThreshold());
+        out.u8(governance.threshold()).u8(governance.recoveryThreshold()).u64(governance.delayMs());
     }
 
     static Governance read(CanonicalReader in) throws MalformedException {
@@ -30,7 +30,7 @@ public final class GovernanceCodec {
                             one.text("governor's name", MAX_NAME),
                             new AccountId(one.hash("governor's account")),
                             one.publicKey("governor's recovery key")));
-            return new Governance(governors, all.u8("threshold"), all.u8("recovery threshold"));
+            return new Governance(governors, all.u8("threshold"), all.u8("recovery threshold"), all.u64("delay"));
         });
     }
 }

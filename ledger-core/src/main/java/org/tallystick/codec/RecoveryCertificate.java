@@ -62,7 +62,7 @@ public record RecoveryCertificate(RecoveryStatement statement, List<TransactionS
                         .toList());
     }
 
-    /** Whether enough of the governors have signed, and no other key. */
+    /** Whether enough governors have signed, and no other key. Give those of the epoch that the recovery ends. */
     public boolean isGood(Hash chainId, Governance governance, SignatureVerifier verifier) {
         byte[] message = statement.message(chainId).toArray();
         List<PublicKey> keys =

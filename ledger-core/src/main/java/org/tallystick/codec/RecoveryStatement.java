@@ -1,6 +1,7 @@
 package org.tallystick.codec;
 
 import java.util.Objects;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
@@ -15,7 +16,7 @@ import org.tallystick.model.LedgerConfig;
  * @param height of the last final block that anybody has
  * @param block its hash
  * @param timestamp of the block that follows it, in milliseconds since 1970-01-01T00:00Z; above that of the block named
- * @param config what is in force after that
+ * @param config what is in force after that; {@link LedgerConfig#next} makes it of the present one
  */
 public record RecoveryStatement(long height, Hash block, long timestamp, LedgerConfig config) {
     public RecoveryStatement {
@@ -34,6 +35,11 @@ public record RecoveryStatement(long height, Hash block, long timestamp, LedgerC
         CanonicalWriter content = new CanonicalWriter(1024).u8(1);
         write(content);
         return Bytes.wrap(SigningDomain.RECOVERY.message(chainId, content.toArray()));
+    }
+
+    /** The id by which operators and verifiers accept this recovery: SHA-256 of {@link #message}. */
+    public Hash id(Hash chainId) {
+        return Sha256.hash(message(chainId).toArray());
     }
 
     void write(CanonicalWriter out) {

@@ -21,7 +21,7 @@ import java.util.Set;
  * @param parameters the first settings
  * @param contracts the contracts that every node must have, in ascending order, none twice
  * @param accounts accounts that exist from the start with keys of their own, in ascending order of their id
- * @param governance who may change validators and parameters; empty when they never change
+ * @param governance the first governors; empty when validators and parameters never change
  */
 public record Genesis(
         String network,
@@ -134,9 +134,9 @@ public record Genesis(
         }
     }
 
-    /** The validators and parameters of the first epoch. */
+    /** The validators, parameters and governors of the first epoch. */
     public LedgerConfig config() {
-        return new LedgerConfig(validators, parameters);
+        return new LedgerConfig(validators, parameters, governance);
     }
 
     /** Whether the ledger has a contract from the start. */

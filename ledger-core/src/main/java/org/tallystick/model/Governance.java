@@ -6,15 +6,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The governors, who may change a ledger's validators and parameters. Any {@code threshold} of them decide together. If
+ * The governors of an epoch, who change validators, parameters and governors. Any {@code threshold} of them decide together. If
  * more validators are lost for good than the ledger tolerates, any {@code recoveryThreshold} of their recovery keys do.
  *
- * @param governors 1 to {@link #MAX_GOVERNORS}, ascending by account, no account and no key twice
+ * @param governors 1 to {@link #MAX_GOVERNORS}, ascending by account, no name, account or key twice
  * @param threshold how many of them must approve a change
  * @param recoveryThreshold how many of them must sign a recovery; more than half, so that no two can differ unless one of
  *     them signs both
+ * @param delayMs for how many milliseconds a proposal must stay approved before it runs, 0 to {@link #MAX_DELAY_MS}; until
+ *     then governors can call it off
  */
-public record Governance(List<Governor> governors, int threshold, int recoveryThreshold) {
+public record Governance(List<Governor> governors, int threshold, int recoveryThreshold, long delayMs) {
     /** The most validators of a ledger with governors, so that a configuration fits a value of the state. */
     public static final int MAX_VALIDATORS = 400;
 
@@ -23,6 +25,9 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
 
     /** The most governors. */
     public static final int MAX_GOVERNORS = 64;
+
+    /** The longest delay of a decision: 14 days, which leaves time to approve a proposal that is open for 30. */
+    public static final long MAX_DELAY_MS = 14 * 86_400_000L;
 
     public Governance {
         governors = List.copyOf(governors);
@@ -33,9 +38,13 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
             throw new IllegalArgumentException("the threshold of " + governors.size() + " governors is from 1 to "
                     + governors.size() + ", not " + threshold);
         }
-        if (2 * recoveryThreshold <= governors.size() || recoveryThreshold > governors.size()) {
+        if (recoveryThreshold <= governors.size() / 2 || recoveryThreshold > governors.size()) {
             throw new IllegalArgumentException("the recovery threshold of " + governors.size()
                     + " governors is more than half of them and at most all, not " + recoveryThreshold);
+        }
+        if (delayMs < 0 || delayMs > MAX_DELAY_MS) {
+            throw new IllegalArgumentException(
+                    "the delay of decisions is from 0 to " + MAX_DELAY_MS + " ms (14 days), not " + delayMs);
         }
         Set<PublicKey> keys = new HashSet<>();
         for (int i = 0; i < governors.size(); i++) {
@@ -47,6 +56,12 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
                 throw new IllegalArgumentException("governor " + governor.name() + " has another's recovery key");
             }
         }
+        Names.requireDistinct(governors.stream().map(Governor::name).toList(), "governors");
+    }
+
+    /** Governors whose decisions run without delay. */
+    public Governance(List<Governor> governors, int threshold, int recoveryThreshold) {
+        this(governors, threshold, recoveryThreshold, 0);
     }
 
     /**

@@ -1,22 +1,50 @@
 package org.tallystick.model;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
- * The configuration of an epoch: validators and parameters. It is constant within the epoch, and its hash is in every
- * header.
+ * The configuration of an epoch: validators, parameters and governors. It is constant within the epoch, and its hash is in
+ * every header. So the keys that it names, voting keys and recovery keys alike, have authority in this epoch only.
  *
  * @param validators the validators, with the epoch's number
  * @param parameters the settings
+ * @param governance the governors and their rules; empty for a ledger that never changes
  */
-public record LedgerConfig(ValidatorSet validators, Parameters parameters) {
+public record LedgerConfig(ValidatorSet validators, Parameters parameters, Optional<Governance> governance) {
     public LedgerConfig {
         Objects.requireNonNull(validators, "validators");
         Objects.requireNonNull(parameters, "parameters");
+        Objects.requireNonNull(governance, "governance");
+    }
+
+    /** The configuration of a ledger without governors. */
+    public LedgerConfig(ValidatorSet validators, Parameters parameters) {
+        this(validators, parameters, Optional.empty());
     }
 
     /** The number of the epoch, from 0. */
     public long epoch() {
         return validators.epoch();
+    }
+
+    /**
+     * The configuration of the next epoch, with the same parameters and governors.
+     *
+     * @throws IllegalArgumentException when the validators are no {@link ValidatorSet}
+     */
+    public LedgerConfig next(List<Validator> nextValidators) {
+        return new LedgerConfig(new ValidatorSet(epoch() + 1, nextValidators), parameters, governance);
+    }
+
+    /** The same with other parameters. */
+    public LedgerConfig with(Parameters other) {
+        return new LedgerConfig(validators, other, governance);
+    }
+
+    /** The same with other governors. */
+    public LedgerConfig with(Governance other) {
+        return new LedgerConfig(validators, parameters, Optional.of(other));
     }
 }

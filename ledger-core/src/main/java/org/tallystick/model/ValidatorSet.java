@@ -9,7 +9,7 @@ import java.util.Set;
  * The validators of one epoch, in the order in which they lead.
  *
  * @param epoch counted from 0
- * @param validators 1 to {@link #MAX_SIZE}; no key twice, neither as voting key nor as node key
+ * @param validators 1 to {@link #MAX_SIZE}; no names that look alike; no key twice, neither as voting key nor as node key
  */
 public record ValidatorSet(long epoch, List<Validator> validators) {
     /** The most validators a set may have. */
@@ -28,6 +28,7 @@ public record ValidatorSet(long epoch, List<Validator> validators) {
                                 + " set already; each validator needs a voting key and a node key of its own");
             }
         }
+        Names.requireDistinct(validators.stream().map(Validator::name).toList(), "validators");
     }
 
     /** The number of validators, n. */

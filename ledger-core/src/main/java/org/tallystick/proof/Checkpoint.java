@@ -18,7 +18,7 @@ import org.tallystick.model.LedgerConfig;
  * @param chainId the ledger
  * @param height the block's height; 0 for a genesis
  * @param block the block's hash; {@link Hash#ZERO} when only the genesis is known
- * @param config the validators and parameters in force at the block
+ * @param config the configuration in force at the block, or after it if it is the last of its epoch
  */
 public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig config) {
     private static final Bytes MAGIC = Bytes.utf8("tallystick/check");

@@ -1,8 +1,11 @@
 package org.tallystick.proof;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.HeaderCodec;
@@ -27,7 +30,8 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
  * Verifies proofs offline, from a trusted genesis or checkpoint. It follows changes of the validators by headers and
- * certificates alone: the certified last header of an epoch has the hash of the next configuration.
+ * certificates alone: the certified last header of an epoch has the hash of the next configuration. It follows a
+ * recovery only if it is {@linkplain #acceptingRecoveries told to}, and then names it in the result.
  *
  * <p>Immutable; any thread may call it. To move on, make another with the {@link Verified#checkpoint() checkpoint} of a
  * result. That is as reliable as what the client trusts: an attacker who once held a quorum of an old epoch's keys could
@@ -37,14 +41,14 @@ public final class LightClient {
     private final Checkpoint trusted;
     private final Function<Parameters, FinalityVerifier> finality;
     private final SignatureVerifier signatures;
-    private final Optional<Governance> governance;
+    private final Set<Hash> accepted;
 
     private LightClient(
             Checkpoint trusted,
             Function<Parameters, FinalityVerifier> finality,
             SignatureVerifier signatures,
-            Optional<Governance> governance) {
-        this.governance = governance;
+            Set<Hash> accepted) {
+        this.accepted = Set.copyOf(accepted);
         this.trusted = Objects.requireNonNull(trusted, "trusted");
         this.finality = Objects.requireNonNull(finality, "finality");
         this.signatures = Objects.requireNonNull(signatures, "signatures");
@@ -57,25 +61,27 @@ public final class LightClient {
      *     {@code engine::finalityVerifier}
      */
     public static LightClient of(Genesis genesis, Function<Parameters, FinalityVerifier> finality) {
-        return new LightClient(Checkpoint.of(genesis), finality, new Ed25519Verifier(), genesis.governance());
+        return at(Checkpoint.of(genesis), finality);
     }
 
     /** A client that trusts a checkpoint; otherwise as {@link #of}. */
     public static LightClient at(Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
-        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Optional.empty());
+        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of());
     }
 
     /**
-     * The same, following recoveries too: the end of an epoch by a certificate of these governors, those of the genesis. A
-     * client that was made of a genesis does so already; without them a proof that leads over a recovery is rejected.
+     * The same, following the recoveries with these ids too. Take an id from the present governors, never from the proof or
+     * its sender: recovery keys that were replaced long ago can still sign a branch of their own epoch.
      */
-    public LightClient governedBy(Governance governors) {
-        return new LightClient(trusted, finality, signatures, Optional.of(governors));
+    public LightClient acceptingRecoveries(Collection<Hash> ids) {
+        Set<Hash> all = new HashSet<>(accepted);
+        all.addAll(ids);
+        return new LightClient(trusted, finality, signatures, all);
     }
 
     /** The same with another provider of the signature rule. */
     public LightClient with(SignatureVerifier verifier) {
-        return new LightClient(trusted, finality, verifier, governance);
+        return new LightClient(trusted, finality, verifier, accepted);
     }
 
     /** The trusted checkpoint. */
@@ -95,18 +101,28 @@ public final class LightClient {
     /** Verifies a proof. Never throws on bad input. */
     public VerificationResult verify(Proof proof) {
         try {
-            return judge(proof);
+            return judge(fromTrustedEpoch(proof));
         } catch (Unconvincing e) {
             return new Rejected(e.reason, e.getMessage());
         }
     }
 
+    /** A proof for readers of the genesis serves a later checkpoint too; its earlier steps count for nothing. */
+    private Proof fromTrustedEpoch(Proof proof) {
+        long epoch = trusted.config().epoch();
+        List<EpochTransition> steps = proof.steps().stream()
+                .dropWhile(step -> step.next().epoch() > 0 && step.next().epoch() <= epoch)
+                .toList();
+        return new Proof(steps, proof.attested(), proof.certificate(), proof.ancestor(), proof.claims());
+    }
+
     private Verified judge(Proof proof) throws Unconvincing {
         LedgerConfig config = trusted.config();
         long height = config.epoch() == 0 ? 0 : -1;
+        List<RecoveryNotice> recoveries = new ArrayList<>();
         for (EpochTransition step : proof.steps()) {
             if (RecoveryCertificate.standsBeside(step.last())) {
-                checkRecovery(step, config);
+                recoveries.add(checkRecovery(step, config));
             } else {
                 checkAttested(step.last(), step.certificate(), config);
             }
@@ -128,8 +144,20 @@ public final class LightClient {
         for (Claim claim : proof.claims()) {
             claims.check(claim);
         }
+        for (RecoveryNotice recovery : recoveries) {
+            require(
+                    accepted.contains(recovery.id()),
+                    Reason.RECOVERY_NOT_ACCEPTED,
+                    "the proof leads over the " + recovery.describe() + "; former governors can sign such a thing"
+                            + " too, so accept it only if the present governors confirm its id");
+        }
         return new Verified(
-                proof, hash, subject, attestors(config, proof.certificate()), newer(attested, hash, config));
+                proof,
+                hash,
+                subject,
+                attestors(config, proof.certificate()),
+                newer(attested, hash, config),
+                recoveries);
     }
 
     private Checkpoint newer(BlockHeader attested, Hash hash, LedgerConfig config) {
@@ -177,18 +205,17 @@ public final class LightClient {
     }
 
     /**
-     * The governors recover the ledger from a block, with other validators. They sign that block, and what follows it; the
+     * The epoch's governors recover the ledger from a block, with other validators. They sign that block, and what follows it; the
      * rest of the header is attested by those who build on it.
      */
-    private void checkRecovery(EpochTransition step, LedgerConfig config) throws Unconvincing {
+    private RecoveryNotice checkRecovery(EpochTransition step, LedgerConfig config) throws Unconvincing {
         BlockHeader header = step.last();
         checkBelongs(header, config);
         require(
-                governance.isPresent(),
-                Reason.NOT_FROM_HERE,
-                "block " + header.height()
-                        + " is a governance recovery, but this client knows no governors: start from the"
-                        + " genesis, or from a later checkpoint");
+                config.governance().isPresent(),
+                Reason.BAD_CERTIFICATE,
+                "block " + header.height() + " is a governance recovery, but this ledger has no governors");
+        Governance governance = config.governance().orElseThrow();
         RecoveryCertificate certificate = read(step);
         RecoveryStatement statement = certificate.statement();
         boolean same = statement.height() == header.height() - 1
@@ -196,7 +223,7 @@ public final class LightClient {
                 && statement.timestamp() == header.timestamp()
                 && statement.config().equals(step.next());
         require(
-                same && certificate.isGood(trusted.chainId(), governance.get(), signatures),
+                same && certificate.isGood(trusted.chainId(), governance, signatures),
                 Reason.BAD_CERTIFICATE,
                 "the certificate does not prove a governance recovery with block " + header.height());
         boolean above = config.epoch() != trusted.config().epoch()
@@ -208,6 +235,7 @@ public final class LightClient {
                 Reason.CONTRADICTION,
                 "the governors recovered the ledger from block " + statement.height() + " " + statement.block()
                         + ", but block " + trusted.height() + " " + trusted.block() + " is trusted");
+        return RecoveryNotice.of(trusted.chainId(), certificate, governance);
     }
 
     private static RecoveryCertificate read(EpochTransition step) throws Unconvincing {

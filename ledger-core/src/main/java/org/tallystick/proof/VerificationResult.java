@@ -16,16 +16,24 @@ public sealed interface VerificationResult {
     /**
      * The proof is valid, provided that enough of the named validators are honest.
      *
-     * @param proof what was checked; its claims hold for its {@link Proof#subject() block}
+     * @param proof what was checked, without the steps before the trusted epoch; its claims hold for its {@link Proof#subject() block}
      * @param attested hash of the attested block
      * @param subject hash of the block that the claims are about; the same, unless that is an ancestor
      * @param attestors the validators that signed the certificate; none when the engine's certificates name none
      * @param checkpoint what may be trusted from now on: the attested block, or what was trusted if that is newer
+     * @param recoveries the accepted recoveries between what was trusted and the block, oldest first; show them with the claims
      */
-    record Verified(Proof proof, Hash attested, Hash subject, List<Validator> attestors, Checkpoint checkpoint)
+    record Verified(
+            Proof proof,
+            Hash attested,
+            Hash subject,
+            List<Validator> attestors,
+            Checkpoint checkpoint,
+            List<RecoveryNotice> recoveries)
             implements VerificationResult {
         public Verified {
             attestors = List.copyOf(attestors);
+            recoveries = List.copyOf(recoveries);
         }
 
         /** The call of a contract that is proven to be in the block; empty when the proof is about something else. */
@@ -73,6 +81,8 @@ public sealed interface VerificationResult {
         BAD_STEP,
         /** The certificate does not show that the block is final. */
         BAD_CERTIFICATE,
+        /** It leads over a recovery that the client was not told to accept; the message names it, with its id. */
+        RECOVERY_NOT_ACCEPTED,
         /** The older block does not lie below the attested one. */
         BAD_ANCESTOR,
         /** A claim does not hold for the block. */

@@ -30,6 +30,7 @@ import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
@@ -170,7 +171,9 @@ class GoldenFormatsTest {
         actual.put("parameters", CanonicalFormsTest.written(out -> ConfigCodec.write(Parameters.DEFAULT, out)));
         actual.put("validators", CanonicalFormsTest.written(out -> ConfigCodec.write(validators, out)));
         actual.put(
-                "config.hash", ConfigCodec.hash(validators, Parameters.DEFAULT).toBytes());
+                "config.hash",
+                ConfigCodec.hash(new LedgerConfig(validators, Parameters.DEFAULT))
+                        .toBytes());
         Genesis genesis = new Genesis(
                 "demo",
                 TIME,

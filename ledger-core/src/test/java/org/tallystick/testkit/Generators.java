@@ -258,7 +258,16 @@ public final class Generators {
 
     /** A validator. */
     public Validator validator() {
-        return new Validator(text(1, 64), publicKey(), new NodeId(publicKey()));
+        return new Validator(name(), publicKey(), new NodeId(publicKey()));
+    }
+
+    /** A name of 17 to 64 bytes, too long to be drawn twice. */
+    private String name() {
+        return "é"
+                + publicKey()
+                        .encoded()
+                        .toHex()
+                        .substring(0, 15 + Math.floorMod(text(1, 64).hashCode(), 48));
     }
 
     /** A genesis. */

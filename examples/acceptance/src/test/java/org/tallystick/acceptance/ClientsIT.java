@@ -24,7 +24,6 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.LedgerConfig;
-import org.tallystick.model.ValidatorSet;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 
@@ -86,9 +85,8 @@ class ClientsIT {
                             .build()));
             await().until(() -> ledger.config().epoch() == 1);
             Town.call(ledger, Town.grant(0, 1, ""));
-            LedgerConfig next = new LedgerConfig(
-                    new ValidatorSet(2, ledger.config().validators().validators()),
-                    ledger.config().parameters());
+            LedgerConfig next =
+                    ledger.config().next(ledger.config().validators().validators());
             RecoveryStatement statement = new RecoveryStatement(
                     ledger.head().height(),
                     ledger.head().hash(),
@@ -103,6 +101,12 @@ class ClientsIT {
                     .join()
                     .resultOrThrow();
             Town.call(ledger, Town.grant(0, 1, ""));
+            Files.writeString(
+                    directory.resolve("recovery"),
+                    statement.id(ledger.chainId()).toHex());
+            Files.write(
+                    directory.resolve("checkpoint"),
+                    ledger.governance().checkpoint().toBytes().toArray());
             fetch("/tallystick.js", "tallystick.mjs");
             Files.copy(Path.of("src/test/js/client.test.mjs"), directory.resolve("test.mjs"));
             assertThat(run("node", "test.mjs")).contains("fail 0");

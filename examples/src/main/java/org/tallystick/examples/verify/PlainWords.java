@@ -17,11 +17,13 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.Transaction;
-import org.tallystick.model.Validator;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.Proof;
+import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
@@ -29,10 +31,12 @@ import org.tallystick.schema.SchemaDecoder;
 /** Says what a proof proves, for people. */
 final class PlainWords {
     private final Genesis genesis;
+    private final Checkpoint trusted;
     private final VerificationResult.Verified verified;
     private final List<String> lines = new ArrayList<>();
 
-    PlainWords(Genesis genesis, VerificationResult.Verified verified) {
+    PlainWords(Genesis genesis, Checkpoint trusted, VerificationResult.Verified verified) {
+        this.trusted = trusted;
         this.genesis = genesis;
         this.verified = verified;
     }
@@ -50,6 +54,9 @@ final class PlainWords {
                     + time(attested.timestamp()) + ", which is final.");
         }
         attestation(proof);
+        for (RecoveryNotice recovery : verified.recoveries()) {
+            lines.add("This holds only by the " + recovery.describe() + ", which you accepted.");
+        }
         return lines;
     }
 
@@ -176,11 +183,20 @@ final class PlainWords {
         } else {
             lines.add("Attested by " + verified.attestors().size() + " of " + all + " validators ("
                     + needed + " are needed): "
-                    + verified.attestors().stream().map(Validator::name).collect(Collectors.joining(", ")) + ".");
+                    + verified.attestors().stream()
+                            .map(validator -> SafeText.quote(validator.name()))
+                            .collect(Collectors.joining(", "))
+                    + ".");
         }
-        if (!proof.steps().isEmpty()) {
-            lines.add("The validators or their rules changed " + proof.steps().size()
-                    + " times since the genesis; each change was attested by those before it.");
+        String anchor = trusted.height() == 0 ? "the genesis" : "the checkpoint at block " + trusted.height();
+        int attestedSteps = proof.steps().size() - verified.recoveries().size();
+        if (attestedSteps > 0) {
+            lines.add("The validators or their rules changed " + attestedSteps + " times since " + anchor
+                    + "; each change was attested by those before it.");
+        }
+        if (genesis.governance().isPresent()) {
+            lines.add("This trusts the validators of " + anchor + " and their successors. If some have left since,"
+                    + " check again with a recent --checkpoint.");
         }
         lines.add("The time is the one in the block, which the validators accepted as not more than seconds ahead.");
     }

@@ -7,15 +7,20 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -32,7 +37,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         version = "Tallystick verify 0.1.0-SNAPSHOT",
         description = {
-            "Checks a proof file offline: no node is asked, and nothing is believed but the genesis. Says what is"
+            "Checks a proof file offline: no node is asked, and nothing is believed but the genesis or a checkpoint. Says what is"
                     + " proven, who attested it, and when.",
             ""
         },
@@ -61,6 +66,24 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "The genesis of the ledger, from a source that you trust.")
     private Path genesisFile;
 
+    @Option(
+            names = "--checkpoint",
+            paramLabel = "FILE",
+            description = "A later block to trust, so that keys of earlier epochs no longer count.")
+    private Path checkpointFile;
+
+    @Option(
+            names = "--save-checkpoint",
+            paramLabel = "FILE",
+            description = "Where to write the checkpoint for next time, if the proof holds.")
+    private Path nextCheckpointFile;
+
+    @Option(
+            names = "--accept-recovery",
+            paramLabel = "ID",
+            description = "Follow the recovery with this id, which the present governors have confirmed.")
+    private List<Hash> recoveries = new ArrayList<>();
+
     private VerifyCommand() {}
 
     /** Runs the command and exits with its code. */
@@ -72,7 +95,11 @@ public final class VerifyCommand implements Callable<Integer> {
 
     /** Runs the command and returns its code. */
     static int run(PrintWriter out, PrintWriter err, String... words) {
-        return new CommandLine(new VerifyCommand()).setOut(out).setErr(err).execute(words);
+        return new CommandLine(new VerifyCommand())
+                .registerConverter(Hash.class, Hash::fromHex)
+                .setOut(out)
+                .setErr(err)
+                .execute(words);
     }
 
     @Override
@@ -87,10 +114,16 @@ public final class VerifyCommand implements Callable<Integer> {
                         + ", whose certificates this program cannot read.");
                 return CANNOT_RUN;
             }
-            VerificationResult verdict =
-                    LightClient.of(genesis, engine.get()::finalityVerifier).verify(read(file));
+            Checkpoint trusted = trusted(genesis);
+            VerificationResult verdict = LightClient.at(trusted, engine.get()::finalityVerifier)
+                    .acceptingRecoveries(recoveries)
+                    .verify(read(file));
             if (verdict instanceof VerificationResult.Verified verified) {
-                new PlainWords(genesis, verified).lines().forEach(out::println);
+                if (nextCheckpointFile != null) {
+                    Files.write(
+                            nextCheckpointFile, verified.checkpoint().toBytes().toArray());
+                }
+                new PlainWords(genesis, trusted, verified).lines().forEach(out::println);
                 return 0;
             }
             VerificationResult.Rejected rejected = (VerificationResult.Rejected) verdict;
@@ -101,8 +134,24 @@ public final class VerifyCommand implements Callable<Integer> {
             err.println(e.getMessage());
             return CANNOT_RUN;
         } catch (IOException e) {
-            err.println("The file " + file + " cannot be read: " + e);
+            err.println("A file cannot be read or written: " + e);
             return CANNOT_RUN;
+        }
+    }
+
+    private Checkpoint trusted(Genesis genesis) throws IOException {
+        Checkpoint first = Checkpoint.of(genesis);
+        if (checkpointFile == null) {
+            return first;
+        }
+        try {
+            Checkpoint later = Checkpoint.read(read(checkpointFile));
+            if (!later.chainId().equals(first.chainId())) {
+                throw new LedgerException(checkpointFile + " is a checkpoint of another ledger, " + later.chainId());
+            }
+            return later;
+        } catch (MalformedException e) {
+            throw new LedgerException(checkpointFile + " is not a checkpoint: " + e.getMessage(), e);
         }
     }
 

@@ -38,12 +38,10 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
-import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
-import org.tallystick.model.ValidatorSet;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -166,19 +164,19 @@ abstract class Snippets {
             Ledger ledger,
             BlockRef head,
             Hash chainId,
-            long epoch,
+            Ledger otherNode,
             List<Validator> validators,
-            Parameters parameters,
             Signer recoveryKey,
             List<TransactionSignature> signatures)
             throws Exception {
-        LedgerConfig next = new LedgerConfig(new ValidatorSet(epoch + 1, validators), parameters);
+        LedgerConfig next = ledger.config().next(validators);
         RecoveryStatement statement = new RecoveryStatement(
                 head.height(), head.hash(), head.timestamp().toEpochMilli() + 1, next);
         TransactionSignature signature = RecoveryCertificate.sign(statement, chainId, recoveryKey);
         signatures.add(signature);
         RecoveryCertificate certificate = RecoveryCertificate.of(statement, signatures);
         BlockRef first = ledger.governance().recover(certificate).get().resultOrThrow();
+        otherNode.governance().acceptRecovery(statement.id(chainId));
         return first;
     }
 

@@ -37,7 +37,6 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.TokenCalls;
 
 /** Validators come and go on a running ledger: real sockets, real disks, real signatures. */
@@ -144,10 +143,8 @@ class MembershipIT {
             cluster.stop(2);
             cluster.stop(3);
             Ledger one = cluster.node(0);
-            LedgerConfig next = new LedgerConfig(
-                    new ValidatorSet(
-                            1, Stream.of(0, 1, 4, 5).map(cluster::validator).toList()),
-                    one.config().parameters());
+            LedgerConfig next = one.config()
+                    .next(Stream.of(0, 1, 4, 5).map(cluster::validator).toList());
             BlockRef head = one.head();
             RecoveryStatement statement = new RecoveryStatement(
                     head.height(), head.hash(), head.timestamp().toEpochMilli() + 1, next);
@@ -160,6 +157,9 @@ class MembershipIT {
                             .recover(RecoveryCertificate.decode(certificate.encode()))
                             .get(10, TimeUnit.SECONDS))
                     .isInstanceOf(RecoveryResult.Recovered.class);
+            for (int other : List.of(1, 4, 5)) {
+                cluster.node(other).governance().acceptRecovery(statement.id(one.chainId()));
+            }
             awaitEpoch(1, Stream.of(0, 1, 4, 5).map(cluster::node));
             AccountClient other = cluster.node(5).account(PrivateKey.generate(new SecureRandom()));
             assertThat(other.call(TokenContract.ID, TokenCalls.issue("USD", other.id(), 5))

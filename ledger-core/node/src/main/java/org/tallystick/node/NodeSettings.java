@@ -22,6 +22,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.consensus.pow.PowEngine;
@@ -37,12 +38,15 @@ import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.NettyTransport;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.spi.runtime.SystemRuntime;
@@ -262,6 +266,10 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         }
         Genesis genesis = genesis();
         contracts.forEach(node::contract);
+        each(Setting.RECOVERIES, text -> node.acceptRecovery(Hash.fromHex(text)));
+        if (!text(Setting.CHECKPOINT).isEmpty()) {
+            node.checkpoint(checkpoint());
+        }
         return node.genesis(genesis)
                 .identity(identity())
                 .attachments(
@@ -273,6 +281,14 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
                             case PowEngine.NAME -> new PowEngine();
                             default -> new BftEngine();
                         });
+    }
+
+    private Checkpoint checkpoint() {
+        try {
+            return Checkpoint.read(Bytes.wrap(Files.readAllBytes(path(Setting.CHECKPOINT))));
+        } catch (IOException | MalformedException e) {
+            throw wrong(Setting.CHECKPOINT, "expected a file of tallystick checkpoint: " + e.getMessage());
+        }
     }
 
     /** Without the values: the address of a database can have a password. */

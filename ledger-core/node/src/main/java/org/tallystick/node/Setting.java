@@ -14,6 +14,8 @@ public enum Setting {
     LISTEN("127.0.0.1:30303", "HOST:PORT on which other nodes connect"),
     ANNOUNCE("", "IP:PORT that other nodes should dial, if it is another"),
     PEERS("", "HOST:PORT of other nodes, with commas between them"),
+    CHECKPOINT("", "A checkpoint file that the node trusts in place of the first validators; none if empty"),
+    RECOVERIES("", "Ids of the recoveries that the node may follow"),
     KEEP_BLOCKS("0", "The number of blocks to keep, from 256; 0 for all"),
     PROJECTION("true", "Whether to write tables and events into the database"),
     CONTRACTS("contracts", "The directory with the jars of contracts"),

@@ -155,7 +155,7 @@ class StarterTest {
                         "name",
                         "tallystick." + one.key(),
                         "type",
-                        one.key().matches("peers|gateway.*(s|public)")
+                        one.key().matches("peers|recoveries|gateway.*(s|public)")
                                 ? "java.util.List<java.lang.String>"
                                 : "java.lang."
                                         + (one.preset().matches("true|false")

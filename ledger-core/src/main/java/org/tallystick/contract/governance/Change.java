@@ -3,11 +3,17 @@ package org.tallystick.contract.governance;
 import java.util.Objects;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Label;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
-/** The calls of the governance contract that change validators or parameters. They count only in a proposal. */
+/**
+ * The calls of the governance contract that change validators, parameters or governors. They count only in a proposal,
+ * and end the epoch.
+ */
 public sealed interface Change extends Call<Void> {
     /** Adds a validator at the end of the list. */
     @Label(in = "en", value = "Add the validator {validator.name}.")
@@ -57,4 +63,50 @@ public sealed interface Change extends Call<Void> {
             Objects.requireNonNull(parameters, "parameters");
         }
     }
+
+    /** Adds a governor. The recovery threshold rises if it would no longer be more than half; the threshold stays. */
+    @Label(in = "en", value = "Add the governor {governor.name}.")
+    @Label(in = "nl", value = "Voeg de bestuurder {governor.name} toe.")
+    record AddGovernor(Governor governor) implements Change, Call<Void> {
+        /** Rejects null. */
+        public AddGovernor {
+            Objects.requireNonNull(governor, "governor");
+        }
+    }
+
+    /** Removes a governor and its recovery key. A threshold above the number of the remaining governors falls to that. */
+    @Label(in = "en", value = "Remove the governor {governor}.")
+    @Label(in = "nl", value = "Verwijder de bestuurder {governor}.")
+    record RemoveGovernor(AccountId governor) implements Change, Call<Void> {
+        /** Rejects null. */
+        public RemoveGovernor {
+            Objects.requireNonNull(governor, "governor");
+        }
+    }
+
+    /**
+     * Replaces a governor; with the same account, this replaces its recovery key only.
+     *
+     * @param governor the account of the old governor
+     * @param by the new governor
+     */
+    @Label(in = "en", value = "Replace the governor {governor} by {by.name}.")
+    @Label(in = "nl", value = "Vervang de bestuurder {governor} door {by.name}.")
+    record ReplaceGovernor(AccountId governor, Governor by) implements Change, Call<Void> {
+        /** Rejects null. */
+        public ReplaceGovernor {
+            Objects.requireNonNull(governor, "governor");
+            Objects.requireNonNull(by, "by");
+        }
+    }
+
+    /** Sets how many governors decide, and how many sign a recovery, within the bounds of {@link Governance}. */
+    @Label(in = "en", value = "Require {threshold} governors for a decision, and {recoveryThreshold} for a recovery.")
+    @Label(in = "nl", value = "Eis {threshold} bestuurders voor een besluit, en {recoveryThreshold} voor een herstel.")
+    record SetThresholds(int threshold, int recoveryThreshold) implements Change, Call<Void> {}
+
+    /** Sets the {@linkplain Governance#delayMs delay} of later decisions. This one still waits for the present delay. */
+    @Label(in = "en", value = "Let decisions wait for {delayMs} milliseconds.")
+    @Label(in = "nl", value = "Laat besluiten {delayMs} milliseconden wachten.")
+    record SetDelay(long delayMs) implements Change, Call<Void> {}
 }

@@ -2,12 +2,12 @@ package org.tallystick.contract.governance;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.contract.Call;
@@ -39,8 +39,9 @@ import org.tallystick.model.ValidatorSet;
  * The built-in contract through which governors make calls together: of any contract, or a {@link Change} of this one.
  *
  * <p>A governor proposes, others approve, and each new validator proves that it has caught up. The last of these steps runs the
- * calls; if it is too early or one reverts, the proposal waits for {@link Execute}. A change of validators or parameters ends
- * the epoch with the next block, and nothing else is decided until then.
+ * calls; if it is too early or one reverts, the proposal waits for {@link Execute}. So it does during the
+ * {@linkplain Governance#delayMs delay}, in which {@link Retract}, {@link Oppose} and {@link Withdraw} can call it off. A
+ * {@link Change} ends the epoch with the next block, which voids all other proposals; nothing else is decided until then.
  */
 public final class GovernanceContract extends RecordContract {
     /** The name under which a genesis lists it. */
@@ -66,8 +67,11 @@ public final class GovernanceContract extends RecordContract {
      */
     public record Approve(AccountId proposer, Hash proposal) implements Call<Void> {}
 
-    /** A governor takes back its approval of a proposal that has not run yet. */
+    /** A governor takes back its approval of, or its objection to, a proposal that has not run yet. */
     public record Retract(AccountId proposer, Hash proposal) implements Call<Void> {}
+
+    /** A governor objects to a proposal, in place of any approval. A proposal runs only if more approve than object. */
+    public record Oppose(AccountId proposer, Hash proposal) implements Call<Void> {}
 
     /** Withdraws the proposal of a governor. */
     public record Withdraw() implements Call<Void> {}
@@ -77,12 +81,6 @@ public final class GovernanceContract extends RecordContract {
 
     /** Runs the calls of an approved proposal that was too early or reverted; any account may send it. */
     public record Execute(AccountId proposer, Hash proposal) implements Call<Void> {}
-
-    /** Gives a governor's seat to another account; only in a proposal. The seat's recovery key stays that of the genesis. */
-    @Label(in = "en", value = "Replace the governor {governor} by {name}.")
-    @Label(in = "nl", value = "Vervang de bestuurder {governor} door {name}.")
-    public record ReplaceGovernor(
-            AccountId governor, @MaxBytes(64) String name, AccountId by) implements Call<Void> {}
 
     /** For a keeper: the proposals that wait only for {@link Execute}, in a block of this time and height. */
     public record Due(Instant now, long height) implements Query<List<Execute>> {}
@@ -99,6 +97,16 @@ public final class GovernanceContract extends RecordContract {
     @Label(in = "en", value = "{sender} approved a proposal.")
     @Label(in = "nl", value = "{sender} keurde een voorstel goed.")
     public record Approved(Hash proposal) implements Event {}
+
+    /** A proposal is approved, and can be called off until its delay ends. */
+    @Label(in = "en", value = "The proposal is approved, and can be called off until {until}.")
+    @Label(in = "nl", value = "Het voorstel is goedgekeurd, en kan tot {until} worden afgeblazen.")
+    public record Delayed(Hash proposal, Instant until) implements Event {}
+
+    /** A proposal is no longer approved. If it is approved again, its delay begins again. */
+    @Label(in = "en", value = "{sender} called off a proposal.")
+    @Label(in = "nl", value = "{sender} blies een voorstel af.")
+    public record CalledOff(Hash proposal) implements Event {}
 
     /** A new validator has caught up. */
     public record CaughtUp(PublicKey validator) implements Event {}
@@ -160,8 +168,8 @@ public final class GovernanceContract extends RecordContract {
     public record NotReady() implements Reason {}
 
     /** Approvals, time or the readiness of a new validator are still missing for the proposal. */
-    @Label(in = "en", value = "The proposal still lacks approvals, is too far ahead, or waits for a new validator.")
-    @Label(in = "nl", value = "Het voorstel mist goedkeuringen, ligt te ver vooruit, of wacht op een nieuwe validator.")
+    @Label(in = "en", value = "The proposal lacks approvals, or waits for its time or a new validator.")
+    @Label(in = "nl", value = "Het voorstel mist goedkeuringen, of wacht op zijn tijd of een nieuwe validator.")
     public record NotDecided(int approvals) implements Reason {}
 
     /** The key of a statement of readiness. */
@@ -199,14 +207,25 @@ public final class GovernanceContract extends RecordContract {
             requireGovernor(context);
             drop(context, context.sender());
         });
-        act(Retract.class, this::retract);
+        act(
+                Retract.class,
+                (call, context) ->
+                        dissent(call.proposer(), call.proposal(), open -> open.retractedBy(context.sender()), context));
+        act(
+                Oppose.class,
+                (call, context) ->
+                        dissent(call.proposer(), call.proposal(), open -> open.opposedBy(context.sender()), context));
         act(Ready.class, this::ready);
         act(Execute.class, this::execute);
         act(Change.AddValidator.class, this::change);
         act(Change.RemoveValidator.class, this::change);
         act(Change.ReplaceValidator.class, this::change);
         act(Change.SetParameters.class, this::change);
-        act(ReplaceGovernor.class, this::replaceGovernor);
+        act(Change.AddGovernor.class, this::change);
+        act(Change.RemoveGovernor.class, this::change);
+        act(Change.ReplaceGovernor.class, this::change);
+        act(Change.SetThresholds.class, this::change);
+        act(Change.SetDelay.class, this::change);
         query(
                 Due.class,
                 (due, state) -> GovernanceState.proposals(state).stream()
@@ -227,26 +246,8 @@ public final class GovernanceContract extends RecordContract {
         requireProposal(context);
         long epoch = GovernanceState.inForce(context, context.height()).epoch() + 1;
         LedgerConfig next = outcome(decided.get(context).orElseThrow(), () -> List.of(change));
-        decided.set(
-                context,
-                new LedgerConfig(new ValidatorSet(epoch, next.validators().validators()), next.parameters()));
-    }
-
-    private void replaceGovernor(ReplaceGovernor call, CallContext context) throws ContractRevert {
-        requireProposal(context);
-        Governance now = GovernanceState.governance(context);
-        Governor old = now.find(call.governor()).orElseThrow(() -> new ContractRevert(new ImpossibleChange()));
-        if (call.name().isEmpty()
-                || call.by().equals(ACCOUNT)
-                || now.find(call.by()).isPresent()) {
-            throw new ContractRevert(new ImpossibleChange());
-        }
-        drop(context, old.account());
-        List<Governor> next = now.governors().stream()
-                .map(one -> one.equals(old) ? new Governor(call.name(), call.by(), old.recoveryKey()) : one)
-                .sorted(Comparator.comparing(Governor::account))
-                .toList();
-        governors.set(context, new Governance(next, now.threshold(), now.recoveryThreshold()));
+        ValidatorSet validators = new ValidatorSet(epoch, next.validators().validators());
+        decided.set(context, new LedgerConfig(validators, next.parameters(), next.governance()));
     }
 
     /** Nothing can be decided between a decision and its boundary. */
@@ -273,10 +274,10 @@ public final class GovernanceContract extends RecordContract {
         }
         outcome(GovernanceState.inForce(context, context.height()), proposal::changes);
         drop(context, context.sender());
-        OpenProposal open = new OpenProposal(context.transactionId(), proposal, List.of(context.sender()));
-        proposals.put(context, context.sender(), open);
+        OpenProposal open = new OpenProposal(
+                context.transactionId(), proposal, List.of(context.sender()), List.of(), Optional.empty());
         context.emit(new Proposed(open.id()));
-        executeIfDecided(open, context);
+        executeIfDecided(count(open, context), context);
         return open.id();
     }
 
@@ -284,21 +285,36 @@ public final class GovernanceContract extends RecordContract {
         requireGovernor(context);
         OpenProposal open = open(call.proposer(), call.proposal(), context);
         if (!open.approvals().contains(context.sender())) {
-            open = open.approvedBy(context.sender());
-            proposals.put(context, open.proposer(), open);
             context.emit(new Approved(open.id()));
+            open = count(open.approvedBy(context.sender()), context);
         }
         executeIfDecided(open, context);
     }
 
-    private void retract(Retract call, CallContext context) throws ContractRevert {
+    /** Records a vote other than approval. By the proposer, it withdraws the proposal. */
+    private void dissent(AccountId proposer, Hash id, UnaryOperator<OpenProposal> vote, CallContext context)
+            throws ContractRevert {
         requireGovernor(context);
-        OpenProposal open = open(call.proposer(), call.proposal(), context);
-        if (open.proposer().equals(context.sender())) {
-            drop(context, open.proposer());
+        OpenProposal open = open(proposer, id, context);
+        if (proposer.equals(context.sender())) {
+            drop(context, proposer);
         } else {
-            proposals.put(context, open.proposer(), open.retractedBy(context.sender()));
+            count(vote.apply(open), context);
         }
+    }
+
+    /** Stores a proposal after a vote, and announces the beginning or the early end of its delay. */
+    private OpenProposal count(OpenProposal voted, CallContext context) {
+        OpenProposal open = voted.countedAt(context.timestamp(), GovernanceState.governance(context));
+        proposals.put(context, open.proposer(), open);
+        if (voted.runsFrom().isPresent() && open.runsFrom().isEmpty()) {
+            context.emit(new CalledOff(open.id()));
+        } else if (voted.runsFrom().isEmpty()) {
+            open.runsFrom()
+                    .filter(context.timestamp()::isBefore)
+                    .ifPresent(time -> context.emit(new Delayed(open.id(), time)));
+        }
+        return open;
     }
 
     /** Only a key that a governor proposes may leave something in the state. */
@@ -383,7 +399,7 @@ public final class GovernanceContract extends RecordContract {
         LedgerConfig now = GovernanceState.inForce(state, height);
         return proposal.isAlive(now.epoch(), time)
                 && proposal.atHeight() <= height
-                && open.isApproved(GovernanceState.governance(state))
+                && open.runsFrom().filter(from -> !time.isBefore(from)).isPresent()
                 && ConfigChanges.newcomers(now, ConfigChanges.apply(now, proposal.changes())).stream()
                         .map(newcomer -> readyUntil.get(state, Candidate.of(newcomer)))
                         .allMatch(until -> until.isPresent() && !until.get().isBefore(time));
@@ -405,10 +421,21 @@ public final class GovernanceContract extends RecordContract {
         context.emit(new Executed(open.id()));
         LedgerConfig next = decided.get(context).orElseThrow();
         if (next.epoch() != now.epoch()) {
+            replaceGovernors(next.governance().orElseThrow(), context);
             before.set(context, now);
             scheduled.set(context, new ScheduledChange(context.height() + 1, next));
             context.emit(new Scheduled(context.height() + 1, ConfigCodec.hash(next)));
         }
+    }
+
+    /** Governors that leave could not withdraw their proposals any more. */
+    private void replaceGovernors(Governance next, CallContext context) {
+        for (Governor governor : GovernanceState.governance(context).governors()) {
+            if (next.find(governor.account()).isEmpty()) {
+                drop(context, governor.account());
+            }
+        }
+        governors.set(context, next);
     }
 
     /** Forgets a governor's proposal and the readiness of those whom no other governor would bring. */

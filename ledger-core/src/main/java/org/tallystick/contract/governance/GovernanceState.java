@@ -23,9 +23,11 @@ public final class GovernanceState {
     private GovernanceState() {}
 
     /** The state that a genesis gives the contract. */
-    public static Map<Bytes, Bytes> of(Governance governance, LedgerConfig config) {
+    public static Map<Bytes, Bytes> of(LedgerConfig config) {
         Map<Bytes, Bytes> state = new TreeMap<>();
-        state.put(TABLES.governors.stateKey(), TABLES.governors.encode(governance));
+        state.put(
+                TABLES.governors.stateKey(),
+                TABLES.governors.encode(config.governance().orElseThrow()));
         state.put(TABLES.before.stateKey(), TABLES.before.encode(config));
         state.put(TABLES.decided.stateKey(), TABLES.decided.encode(config));
         return state;
@@ -34,6 +36,9 @@ public final class GovernanceState {
     /** What a recovery or a new protocol changes in the state. */
     public static Map<Bytes, Bytes> of(LedgerConfig before, ScheduledChange change) {
         Map<Bytes, Bytes> state = new TreeMap<>();
+        state.put(
+                TABLES.governors.stateKey(),
+                TABLES.governors.encode(change.config().governance().orElseThrow()));
         state.put(TABLES.before.stateKey(), TABLES.before.encode(before));
         state.put(TABLES.decided.stateKey(), TABLES.decided.encode(change.config()));
         state.put(SCHEDULED, TABLES.scheduled.encode(change));
@@ -53,7 +58,7 @@ public final class GovernanceState {
         return TABLES.decided.get(state);
     }
 
-    /** The governors. */
+    /** The governors of the configuration that was decided last. */
     public static Governance governance(StateReader state) {
         return TABLES.governors.get(state).orElseThrow();
     }

@@ -1,24 +1,32 @@
 package org.tallystick.contract.governance;
 
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
 
 /**
- * A proposal that has not been scheduled yet; each governor has at most one.
+ * A proposal that has not run yet; each governor has at most one.
  *
  * @param id the transaction that made it
  * @param proposal what it says
  * @param approvals the governors that approve, in the order in which they did; the proposer first
+ * @param objections the governors that oppose it
+ * @param runsFrom when the {@linkplain Governance#delayMs delay} ends, by the clock of blocks; empty while the proposal is
+ *     not {@linkplain #isApproved approved}
  */
-public record OpenProposal(Hash id, Proposal proposal, List<AccountId> approvals) {
-    /** Copies the list. */
+public record OpenProposal(
+        Hash id, Proposal proposal, List<AccountId> approvals, List<AccountId> objections, Optional<Instant> runsFrom) {
+    /** Copies the lists. */
     public OpenProposal {
         Objects.requireNonNull(id, "id");
+        Objects.requireNonNull(runsFrom, "runsFrom");
         approvals = List.copyOf(approvals);
+        objections = List.copyOf(objections);
         if (approvals.isEmpty()) {
             throw new IllegalArgumentException("a proposal is approved by its proposer");
         }
@@ -29,24 +37,43 @@ public record OpenProposal(Hash id, Proposal proposal, List<AccountId> approvals
         return approvals.get(0);
     }
 
-    /** Whether enough governors approve. */
+    /** Whether the threshold of governors approves, and more approve than oppose. */
     public boolean isApproved(Governance governance) {
-        return approvals.stream()
-                        .filter(account -> governance.find(account).isPresent())
-                        .count()
-                >= governance.threshold();
+        long approving = seats(approvals, governance);
+        return approving >= governance.threshold() && approving > seats(objections, governance);
+    }
+
+    private static long seats(List<AccountId> accounts, Governance governance) {
+        return accounts.stream()
+                .filter(account -> governance.find(account).isPresent())
+                .count();
     }
 
     OpenProposal approvedBy(AccountId governor) {
-        List<AccountId> more = new ArrayList<>(approvals);
-        more.add(governor);
-        return new OpenProposal(id, proposal, more);
+        return new OpenProposal(id, proposal, with(approvals, governor), without(objections, governor), runsFrom);
+    }
+
+    OpenProposal opposedBy(AccountId governor) {
+        return new OpenProposal(id, proposal, without(approvals, governor), with(objections, governor), runsFrom);
     }
 
     OpenProposal retractedBy(AccountId governor) {
-        return new OpenProposal(
-                id,
-                proposal,
-                approvals.stream().filter(one -> !one.equals(governor)).toList());
+        return new OpenProposal(id, proposal, without(approvals, governor), without(objections, governor), runsFrom);
+    }
+
+    /** The same after a vote: the delay begins when the proposal becomes approved, and is forgotten when that ends. */
+    OpenProposal countedAt(Instant time, Governance governance) {
+        Optional<Instant> from = isApproved(governance)
+                ? Optional.of(runsFrom.orElse(time.plusMillis(governance.delayMs())))
+                : Optional.empty();
+        return new OpenProposal(id, proposal, approvals, objections, from);
+    }
+
+    private static List<AccountId> with(List<AccountId> accounts, AccountId account) {
+        return Stream.concat(accounts.stream(), Stream.of(account)).distinct().toList();
+    }
+
+    private static List<AccountId> without(List<AccountId> accounts, AccountId account) {
+        return accounts.stream().filter(other -> !other.equals(account)).toList();
     }
 }

@@ -81,7 +81,7 @@ public record Proposal(
     }
 
     /**
-     * The calls that change validators or parameters.
+     * The calls that change validators, parameters or governors.
      *
      * @throws IllegalArgumentException when a call of the governance contract is malformed, or not one for proposals
      */
@@ -92,7 +92,7 @@ public record Proposal(
                 Call<?> call = GovernanceState.decode(one.call());
                 if (call instanceof Change change) {
                     changes.add(change);
-                } else if (!(call instanceof GovernanceContract.ReplaceGovernor)) {
+                } else {
                     throw new IllegalArgumentException("a proposal cannot propose, approve or execute another");
                 }
             }

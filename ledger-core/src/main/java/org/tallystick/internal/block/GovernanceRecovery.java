@@ -3,6 +3,7 @@ package org.tallystick.internal.block;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.RecoveryResult;
@@ -11,16 +12,18 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryBlock;
+import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.spi.consensus.ConsensusEngine;
 
 /**
  * Applies recovery certificates, submitted on this node or received with the chain of a peer. A node follows one only from
  * the very block that is the last final one here: with a higher one it rejects, and so it does as long as it knows of a
- * higher one that it has not got yet.
+ * higher one that it has not got yet. One of a peer needs the operator's consent; submitting one is such consent.
  */
 public record GovernanceRecovery(
         Genesis genesis,
@@ -31,7 +34,8 @@ public record GovernanceRecovery(
         BlockCommitter finalizer,
         ConsensusEngine engine,
         LedgerClock clock,
-        LongSupplier knownFinal) {
+        LongSupplier knownFinal,
+        RecoveryConsent consent) {
     private static final Logger LOG = LoggerFactory.getLogger(GovernanceRecovery.class);
 
     public CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate) {
@@ -40,7 +44,7 @@ public record GovernanceRecovery(
             Optional<String> objection = certificate.statement().timestamp() > clock.now() + LedgerClock.MAX_AHEAD_MS
                     ? Optional.of("its time " + certificate.statement().timestamp()
                             + " is ahead of this node's clock; sign it again with the current time")
-                    : apply(certificate, certificate.encode());
+                    : apply(certificate, submitted -> true);
             done.complete(objection
                     .<RecoveryResult>map(RecoveryResult.Rejected::new)
                     .orElseGet(() -> new RecoveryResult.Recovered(chain.head().ref())));
@@ -53,10 +57,10 @@ public record GovernanceRecovery(
         Optional<RecoveryCertificate> certificate = RecoveryBlock.read(encoded);
         return certificate.isEmpty()
                 ? Optional.of("it has no recovery certificate")
-                : apply(certificate.get(), encoded);
+                : apply(certificate.get(), consent::allows);
     }
 
-    private Optional<String> apply(RecoveryCertificate certificate, Bytes encoded) {
+    private Optional<String> apply(RecoveryCertificate certificate, Predicate<RecoveryNotice> isAccepted) {
         BlockState head = chain.head();
         Optional<String> objection = RecoveryBlock.objection(
                 certificate,
@@ -65,15 +69,20 @@ public record GovernanceRecovery(
                 genesis,
                 config -> engine.require(config.validators(), config.parameters()),
                 verifier);
-        if (objection.isEmpty()) {
-            LOG.warn(
-                    "governance recovery: the ledger continues from block {} with {} validators",
-                    head.height(),
-                    certificate.statement().config().validators().size());
-            BlockState block = RecoveryBlock.on(head, certificate.statement());
-            tree.add(block);
-            finalizer.makeFinal(block.hash(), encoded);
+        if (objection.isPresent()) {
+            return objection;
         }
-        return objection;
+        RecoveryNotice recovery = RecoveryNotice.of(
+                head.header().chainId(),
+                certificate,
+                head.outlook().config().governance().orElseThrow());
+        if (!isAccepted.test(recovery)) {
+            return Optional.of("the operator has not accepted recovery " + recovery.id());
+        }
+        LOG.warn("the ledger continues with the {}", recovery.describe());
+        BlockState block = RecoveryBlock.on(head, certificate.statement());
+        tree.add(block);
+        finalizer.makeFinal(block.hash(), certificate.encode());
+        return Optional.empty();
     }
 }

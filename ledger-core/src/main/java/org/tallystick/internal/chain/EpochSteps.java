@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.ConfigCodec;
@@ -43,6 +44,15 @@ final class EpochSteps {
         byte[] key = Arrays.copyOf(PREFIX, PREFIX.length + Long.BYTES);
         ByteBuffer.wrap(key).putLong(PREFIX.length, epoch);
         return key;
+    }
+
+    /** The height of the first block of an epoch; empty when the epoch has not begun here. */
+    static OptionalLong firstHeight(StoreReader store, long epoch) {
+        return epoch == 0
+                ? OptionalLong.of(0)
+                : read(store, epoch).stream()
+                        .mapToLong(change -> change.height() + 1)
+                        .findFirst();
     }
 
     /** The steps from an epoch to that of an attested block; empty when some are not known, or it is older. */

@@ -34,7 +34,6 @@ import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EpochInfo;
@@ -283,8 +282,8 @@ public final class FinalChain {
         batch.put(ColumnFamily.META, Columns.HEAD, new Columns.Head(height, history).encode());
     }
 
-    public Optional<Governance> governance() {
-        return genesis.governance();
+    public boolean isGoverned() {
+        return genesis.governance().isPresent();
     }
 
     /** The last final block and the state after it. */

@@ -74,9 +74,9 @@ public final class GenesisState {
                         Optional.of(schema));
             }
         });
-        genesis.governance()
-                .ifPresent(governance ->
-                        put(changes, GovernanceContract.ID, GovernanceState.of(governance, genesis.config())));
+        if (genesis.governance().isPresent()) {
+            put(changes, GovernanceContract.ID, GovernanceState.of(genesis.config()));
+        }
         if (genesis.lists(RegistryContract.ID)) {
             put(changes, RegistryContract.ID, RegistryState.of(genesis));
         }
@@ -91,7 +91,7 @@ public final class GenesisState {
     }
 
     public static BlockHeader header(Genesis genesis) {
-        Hash config = ConfigCodec.hash(genesis.validators(), genesis.parameters());
+        Hash config = ConfigCodec.hash(genesis.config());
         Hash stateRoot = BucketTrie.inMemory()
                 .with(Execution.treeChanges(changes(genesis)))
                 .root();

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -175,10 +176,14 @@ public final class ProofMaker {
         return found.orElse(NONE);
     }
 
-    /** Claims about a block that is final, attested by itself or by the first block above that can be. */
+    /** Claims about a block that is final, attested by the first block from it on whose validators the reader trusts. */
     private ProofResult about(ProofRequest request, long height, List<Claim> claims) {
         Optional<BlockHeader> subject = reader.header(height);
-        long attested = attestedFrom(height == 0 ? view.head().height() : height);
+        OptionalLong trustedFrom = EpochSteps.firstHeight(view.snapshot(), request.sinceEpoch());
+        if (trustedFrom.isEmpty() || trustedFrom.getAsLong() > view.head().height()) {
+            return new ProofResult.NotFinalYet("no block of epoch " + request.sinceEpoch() + " is final here");
+        }
+        long attested = attestedFrom(height == 0 ? view.head().height() : Math.max(height, trustedFrom.getAsLong()));
         if (attested == NONE && RecoveryCertificate.standsBeside(view.head().header())) {
             return new ProofResult.NotFinalYet(
                     "the last final block is one of a recovery; the validators attest it with the next");
@@ -197,8 +202,8 @@ public final class ProofMaker {
         }
         Optional<List<EpochTransition>> steps = EpochSteps.between(view.snapshot(), request.sinceEpoch(), header.get());
         if (steps.isEmpty()) {
-            return new ProofResult.Pruned("the validator changes since epoch " + request.sinceEpoch()
-                    + " are not kept here, or block " + attested + " is older");
+            return new ProofResult.Pruned(
+                    "the validator changes since epoch " + request.sinceEpoch() + " are not kept here");
         }
         return new ProofResult.Made(
                 new Proof(steps.get(), header.get(), reader.certificate(attested), ancestor, claims));

@@ -13,6 +13,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.ScheduledChange;
@@ -58,7 +59,7 @@ public final class RecoveryBlock {
             SignatureVerifier verifier) {
         RecoveryStatement statement = certificate.statement();
         LedgerConfig now = head.outlook().config();
-        if (genesis.governance().isEmpty()) {
+        if (now.governance().isEmpty()) {
             return Optional.of("this ledger has no governors, so it cannot be recovered");
         }
         if (statement.height() != head.height() || !statement.block().equals(head.hash())) {
@@ -80,6 +81,11 @@ public final class RecoveryBlock {
                     + head.header().timestamp());
         }
         try {
+            ConfigChanges.requireGovernable(statement.config());
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+        try {
             requirement.accept(statement.config());
             if (genesis.lists(MembersContract.ID)) {
                 MembersState.requireQuorum(
@@ -92,8 +98,10 @@ public final class RecoveryBlock {
             return Optional.of("the engine does not support its configuration: " + e.getMessage());
         }
         boolean good =
-                certificate.isGood(head.header().chainId(), genesis.governance().get(), verifier);
-        return good ? Optional.empty() : Optional.of("too few governors have signed it, or another key has");
+                certificate.isGood(head.header().chainId(), now.governance().get(), verifier);
+        return good
+                ? Optional.empty()
+                : Optional.of("too few governors of epoch " + now.epoch() + " have signed it, or another key has");
     }
 
     /** The block that a certificate makes which was found good. */

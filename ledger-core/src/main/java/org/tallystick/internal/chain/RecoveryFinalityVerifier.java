@@ -14,8 +14,8 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * Verifies recovery blocks by their governors' signatures, and all others as the engine does. The genesis fixes the
- * governors, so a false recovery is detected without the state below it. Stateless.
+ * Verifies recovery blocks by their governors' signatures, and all others as the engine does. The governors are those
+ * of the block's epoch, so a false recovery is detected without the state below it. Stateless.
  */
 public record RecoveryFinalityVerifier(FinalityVerifier engine, Optional<Governance> governance)
         implements FinalityVerifier {

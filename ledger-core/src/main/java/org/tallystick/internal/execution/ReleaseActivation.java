@@ -80,9 +80,8 @@ final class ReleaseActivation {
     }
 
     private static void schedule(StateOverlay block, LedgerConfig now, int protocol, long boundary) {
-        LedgerConfig next = new LedgerConfig(
-                new ValidatorSet(now.epoch() + 1, now.validators().validators()),
-                now.parameters().toBuilder().protocol(protocol).build());
+        LedgerConfig next = now.next(now.validators().validators())
+                .with(now.parameters().toBuilder().protocol(protocol).build());
         GovernanceState.of(now, new ScheduledChange(boundary, next))
                 .forEach((key, value) -> block.put(key(GovernanceContract.ID, key), value));
     }

@@ -13,7 +13,9 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.engine.ConsensusDriver;
+import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.peers.PeerNetwork;
@@ -47,6 +49,7 @@ record HealthMonitor(
         LedgerClock clock,
         PeerNetwork outlet,
         StoreDamageTracker damage,
+        RecoveryConsent recoveries,
         ReleaseWatch releases,
         AtomicInteger waited,
         AtomicReference<byte[]> told) {
@@ -111,6 +114,23 @@ record HealthMonitor(
         } else if (phase instanceof NodeLifecycle.Phase.Starting || !driver.hasStarted()) {
             return new Health.Starting();
         }
+        Health own = progress();
+        return recoveries
+                .pending(chain.head())
+                .filter(recovery -> !own.isRunning() || !hasQuorumAtHead())
+                .<Health>map(recovery -> new Health.Stalled(new StallReport.RecoveryPending(recovery)))
+                .orElse(own);
+    }
+
+    /** Peers that have followed a recovery report on its validators, so they do not count. */
+    private boolean hasQuorumAtHead() {
+        BlockState head = chain.head();
+        ValidatorSet validators = head.outlook().config().validators();
+        BitSet present = syncer.presence().upTo(head.height()).present(validators, self, votes());
+        return present.cardinality() >= engine.requiredOnline(validators);
+    }
+
+    private Health progress() {
         long height = chain.head().height();
         Optional<SnapshotProgress> snapshot = syncer.snapshot();
         if (snapshot.isPresent()) {
@@ -164,7 +184,12 @@ record HealthMonitor(
                 missing,
                 damage.now(),
                 ahead == 0 ? Optional.empty() : Optional.of(new Health.ClockDifference(Duration.ofSeconds(ahead))),
-                releases.lacks());
+                releases.lacks(),
+                Optional.empty(),
+                recoveries.pending(chain.head()).stream()
+                        .map(recovery -> "A quorum works, but a peer has followed the " + recovery.describe()
+                                + ". This node does not follow. Tell the governors.")
+                        .toList());
     }
 
     private boolean isGone(NodeId validator) {

@@ -72,6 +72,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 
@@ -166,6 +167,21 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     @Override
     public CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate) {
         return change(now -> now.recoverer().recover(certificate));
+    }
+
+    @Override
+    public void acceptRecovery(Hash id) {
+        owner.recoveries().accept(id);
+    }
+
+    @Override
+    public Checkpoint checkpoint() {
+        BlockState head = node().chain().head();
+        return new Checkpoint(
+                head.header().chainId(),
+                head.height(),
+                head.hash(),
+                head.outlook().config());
     }
 
     @Override

@@ -24,7 +24,6 @@ import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.RecoveryFinalityVerifier;
 import org.tallystick.internal.chain.SnapshotStage;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.engine.CompactSender;
@@ -66,9 +65,9 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
-import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
@@ -153,6 +152,7 @@ public final class NodeFactory {
         openStore();
         admitTransactions();
         processBlocks();
+        config.syncLimits().checkpoint().ifPresent(this::guard);
         synchronize();
         repairStore();
         connectPeers();
@@ -235,6 +235,12 @@ public final class NodeFactory {
         committer = new BlockCommitter(chain, tree, mempool, submissions, admission, driver::post, owner.meters().sync);
     }
 
+    private void guard(Checkpoint checkpoint) {
+        CheckpointGuard guard = new CheckpointGuard(checkpoint, lifeCycle);
+        guard.requireFits(chain, config.engine());
+        committer.listen(step -> guard.finalized(step.blocks()));
+    }
+
     private void synchronize() {
         LongAccumulator known = new LongAccumulator(Math::max, 0);
         recovery = new GovernanceRecovery(
@@ -246,26 +252,28 @@ public final class NodeFactory {
                 committer,
                 config.engine(),
                 clock,
-                () -> Math.max(known.get(), driver.status().finalHeight()));
+                () -> Math.max(known.get(), driver.status().finalHeight()),
+                owner.recoveries());
         synchronizer = new ChainSynchronizer(new ChainSynchronizer.Tools(
                 runtime,
                 chain,
                 () -> chain.head().outlook().config(),
-                this::finality,
+                config.engine()::finalityVerifier,
                 config.verifier(),
                 new CertifiedBlockImporter(chain, lifeCycle, processor, ledgerThread, committer, recovery),
                 syncSender(),
                 new SnapshotStage(store),
                 known,
                 clock::heard,
-                syncLimits()));
+                syncLimits(),
+                owner.recoveries()));
     }
 
     /** A new node with only later versions than those of the genesis cannot execute the first blocks. */
     private SyncLimits syncLimits() {
         boolean skips = config.syncLimits().snapshotGap() < Long.MAX_VALUE
                 && contracts.missingAfter(chain.head()).isPresent();
-        return skips ? new SyncLimits(1) : config.syncLimits();
+        return skips ? new SyncLimits(1).with(config.syncLimits().checkpoint()) : config.syncLimits();
     }
 
     private void repairStore() {
@@ -276,7 +284,8 @@ public final class NodeFactory {
                 lifeCycle,
                 new BlockRepairTask.Tools(
                         chain,
-                        chain.records(new PastCertificateVerifier(genesis, chain, this::finality, config.verifier())),
+                        chain.records(new PastCertificateVerifier(
+                                genesis, chain, config.engine()::finalityVerifier, config.verifier())),
                         fetcher,
                         thread,
                         processor::onLedgerThread),
@@ -314,6 +323,7 @@ public final class NodeFactory {
                 clock,
                 peers,
                 owner.knownDamage(),
+                owner.recoveries(),
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
                 new AtomicInteger(),
@@ -440,10 +450,6 @@ public final class NodeFactory {
             processor.requireVersions(head);
         }
         return parts;
-    }
-
-    private FinalityVerifier finality(Parameters parameters) {
-        return new RecoveryFinalityVerifier(config.engine().finalityVerifier(parameters), genesis.governance());
     }
 
     private ChainSynchronizer.Sender syncSender() {

@@ -22,6 +22,7 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreDamageTracker;
@@ -52,6 +53,7 @@ public final class NodeSupervisor {
     private final CallbackDispatcher pauses;
     private final BlockSubscriptions subscriptions;
     private final StoreDamageTracker knownDamage;
+    private final RecoveryConsent recoveries = new RecoveryConsent();
     private final HealthWatch watch;
     private final boolean revives;
     private final NodeMeters meters;
@@ -310,6 +312,7 @@ public final class NodeSupervisor {
                 lag,
                 Stream.of(
                                 meters.rejections.warnings().stream(),
+                                now.services().stream(),
                                 services.stream().flatMap(service -> service.warnings().stream()),
                                 subscriptions.warnings().stream())
                         .flatMap(warnings -> warnings)
@@ -332,6 +335,10 @@ public final class NodeSupervisor {
 
     Executor callbacks() {
         return callbacks;
+    }
+
+    RecoveryConsent recoveries() {
+        return recoveries;
     }
 
     StoreDamageTracker knownDamage() {

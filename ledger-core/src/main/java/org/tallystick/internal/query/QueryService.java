@@ -204,7 +204,7 @@ public final class QueryService {
     }
 
     public CompletableFuture<Optional<GovernanceStatus>> governance() {
-        if (chain.governance().isEmpty()) {
+        if (!chain.isGoverned()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return read(() -> {

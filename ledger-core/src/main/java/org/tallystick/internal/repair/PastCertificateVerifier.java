@@ -6,6 +6,7 @@ import org.tallystick.codec.ConfigCodec;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.chain.BlockRecords;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.RecoveryFinalityVerifier;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -38,7 +39,7 @@ public final class PastCertificateVerifier implements BlockRecords.Judge {
     @Override
     public Optional<Boolean> isFinal(BlockHeader header, Hash hash, Bytes certificate) {
         return config(header.configHash())
-                .map(config -> finality.apply(config.parameters())
+                .map(config -> new RecoveryFinalityVerifier(finality.apply(config.parameters()), config.governance())
                         .isFinal(header.chainId(), config.validators(), header, hash, certificate, signatures));
     }
 

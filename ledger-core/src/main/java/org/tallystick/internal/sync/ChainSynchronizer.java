@@ -19,17 +19,17 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryBlock;
+import org.tallystick.internal.chain.RecoveryConsent;
+import org.tallystick.internal.chain.RecoveryFinalityVerifier;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStage;
 import org.tallystick.internal.chain.StoredBlock;
-import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.proof.Checkpoint;
-import org.tallystick.proof.LightClient;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -77,6 +77,7 @@ public final class ChainSynchronizer {
      * @param stage where parts of a snapshot wait
      * @param known the greatest height that validators are known to have certified, stored here or not
      * @param newest is told of blocks that have just become final
+     * @param consent the recoveries that a snapshot may lead over
      */
     public record Tools(
             NodeRuntime runtime,
@@ -89,9 +90,11 @@ public final class ChainSynchronizer {
             SnapshotStage stage,
             LongAccumulator known,
             Consumer<BlockHeader> newest,
-            SyncLimits limits) {}
+            SyncLimits limits,
+            RecoveryConsent consent) {}
 
     private final Tools tools;
+    private final SnapshotTrust trust;
     private final Executor thread;
     private final ImportPipeline line; // on the thread
     private final Presence presence = new Presence();
@@ -113,6 +116,7 @@ public final class ChainSynchronizer {
 
     public ChainSynchronizer(Tools tools) {
         this.tools = tools;
+        this.trust = new SnapshotTrust(tools);
         this.thread = tools.runtime().serial("sync");
         this.statuses = new PeerTaskQueue(thread, MAX_STATUSES_PER_PEER, Long.MAX_VALUE); // one may come once only
         this.news = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_NEWS);
@@ -125,6 +129,7 @@ public final class ChainSynchronizer {
         thread.execute(() -> {
             claims.connected(peer);
             presence.connected(peer);
+            trust.checkpointAhead().ifPresent(checkpoint -> fetch());
         });
     }
 
@@ -146,7 +151,7 @@ public final class ChainSynchronizer {
                 SyncCodec.StatusMessage status = SyncCodec.readStatus(payload);
                 boolean isNews = claims.stands(peer, status.height());
                 credible = claims.credible(tools.config().get().validators()); // before anything looks well
-                presence.reported(peer, status.takingPart());
+                presence.reported(peer, status.height(), status.takingPart());
                 if (isNews && status.height() > tools.chain().head().height()) {
                     afterGrace(); // what others claim has been looked at when they claimed it
                 }
@@ -207,7 +212,7 @@ public final class ChainSynchronizer {
         boolean begins = mayJoin && own == 0 && target > tools.limits().snapshotGap();
         boolean beginsAnew =
                 blocksRemoved && mayJoinAgain && line.isIdle() && tools.limits().snapshotGap() < Long.MAX_VALUE;
-        if ((begins || beginsAnew)
+        if ((begins || beginsAnew || trust.checkpointAhead().isPresent())
                 && tools.finality().apply(tools.config().get().parameters()).supportsLightClients()) {
             join();
             return;
@@ -228,15 +233,7 @@ public final class ChainSynchronizer {
     private void join() {
         mayJoin = false;
         mayJoinAgain = false;
-        BlockState head = tools.chain().head();
-        Checkpoint trusted = new Checkpoint(
-                head.header().chainId(),
-                head.height(),
-                head.hash(),
-                tools.config().get());
-        LightClient client = LightClient.at(trusted, tools.finality()).with(tools.signatures());
-        LightClient trust = tools.chain().governance().map(client::governedBy).orElse(client);
-        joiner = new SnapshotDownloader(trust, tools.stage(), new JoinerPort());
+        joiner = new SnapshotDownloader(trust.fromHead(), trust::accepts, tools.stage(), new JoinerPort());
         joiner.run();
     }
 
@@ -271,8 +268,10 @@ public final class ChainSynchronizer {
         @Override
         public Set<NodeId> ahead() {
             long own = tools.chain().head().height();
+            long farEnough =
+                    blocksRemoved ? own + 1 : Math.max(own + 1, tools.limits().snapshotGap());
             return claims.atLeast(
-                    blocksRemoved ? own + 1 : Math.max(own + 1, tools.limits().snapshotGap()));
+                    trust.checkpointAhead().map(Checkpoint::height).orElse(farEnough));
         }
 
         @Override
@@ -287,7 +286,10 @@ public final class ChainSynchronizer {
 
         @Override
         public void hopeless() {
-            LOG.info("no peer offers a snapshot; fetching all blocks");
+            LOG.info(
+                    trust.checkpointAhead().isPresent()
+                            ? "no peer offers a snapshot that follows from the checkpoint; asking again"
+                            : "no peer offers a snapshot; fetching all blocks");
             endJoining();
         }
     }
@@ -380,14 +382,14 @@ public final class ChainSynchronizer {
         news.add(peer, payload.length, () -> {
             try {
                 List<StoredBlock> stored = SyncCodec.readBlocks(payload).blocks();
-                if (isOld(stored)) {
+                if (isOld(stored) || trust.checkpointAhead().isPresent()) {
                     return; // not worth checking a certificate
                 }
                 Range range = Range.read(peer, stored)
                         .orElseThrow(() -> new MalformedException("blocks without a certificate"));
                 Optional<Range.Part> part = firstPart(range);
                 part.map(judged -> judged.last().header())
-                        .filter(last -> last.height() >= target())
+                        .filter(last -> last.height() >= target() && !RecoveryBlock.is(last))
                         .ifPresent(tools.newest());
                 claims.reaches(peer, range.last());
                 boolean next = range.blocks()
@@ -426,8 +428,7 @@ public final class ChainSynchronizer {
 
     private boolean isFinal(Range.Part part, LedgerConfig inForce) {
         ProposedBlock last = part.last();
-        boolean good = tools.finality()
-                .apply(inForce.parameters())
+        boolean good = new RecoveryFinalityVerifier(tools.finality().apply(inForce.parameters()), inForce.governance())
                 .isFinal(
                         tools.chain().head().header().chainId(),
                         inForce.validators(),

@@ -22,6 +22,7 @@ public final class Presence {
 
     private final Map<NodeId, Long> lastHeard = new ConcurrentHashMap<>(); // in which round; of the connected peers
     private final Map<NodeId, BitSet> reports = new ConcurrentHashMap<>(); // of the connected peers
+    private final Map<NodeId, Long> heights = new ConcurrentHashMap<>(); // of those reports
     private final AtomicLong round = new AtomicLong();
 
     /** Begins a round, and returns its number. */
@@ -36,6 +37,7 @@ public final class Presence {
     void disconnected(NodeId peer) {
         lastHeard.remove(peer);
         reports.remove(peer);
+        heights.remove(peer);
     }
 
     /** The engine of a peer has sent a message. */
@@ -43,10 +45,21 @@ public final class Presence {
         lastHeard.replace(peer, round.get());
     }
 
-    void reported(NodeId peer, BitSet takingPart) {
+    void reported(NodeId peer, long height, BitSet takingPart) {
         if (lastHeard.replace(peer, round.get()) != null) {
+            heights.put(peer, height);
             reports.put(peer, takingPart);
         }
+    }
+
+    /** A copy without the reports of peers above a height, which may speak of the validators of another epoch. */
+    public Presence upTo(long height) {
+        Presence copy = new Presence();
+        copy.round.set(round.get());
+        copy.lastHeard.putAll(lastHeard);
+        copy.reports.putAll(reports);
+        copy.reports.keySet().removeIf(peer -> heights.getOrDefault(peer, 0L) > height);
+        return copy;
     }
 
     /** The status for peers; {@code votes} says whether it takes part itself, if it is a validator. */

@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStage;
@@ -28,8 +30,11 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.proof.VerificationResult.Verified;
 
 /**
  * Downloads the state after a recent final block, for a node that is new or was offline for too long. The block is proven
@@ -80,6 +85,7 @@ final class SnapshotDownloader {
     }
 
     private final LightClient trust;
+    private final Predicate<Verified> isAcceptable;
     private final SnapshotStage stage;
     private final Port port;
     private final Map<NodeId, Server> servers = new TreeMap<>();
@@ -92,7 +98,9 @@ final class SnapshotDownloader {
     private boolean ended;
     private volatile SnapshotProgress progress = new SnapshotProgress(0, 0, 0);
 
-    SnapshotDownloader(LightClient trust, SnapshotStage stage, Port port) {
+    /** Offers must verify for {@code trust}, and {@code isAcceptable} has the last word, above all on their recoveries. */
+    SnapshotDownloader(LightClient trust, Predicate<Verified> isAcceptable, SnapshotStage stage, Port port) {
+        this.isAcceptable = isAcceptable;
         this.trust = trust;
         this.stage = stage;
         this.port = port;
@@ -288,7 +296,11 @@ final class SnapshotDownloader {
         }
         try {
             server.id = 0; // one offer for one request
-            Snapshot snapshot = read(message);
+            Verified verified = verify(message);
+            if (!isAcceptable.test(verified)) {
+                return; // no fault of a peer whose operator trusts something else
+            }
+            Snapshot snapshot = read(verified, message);
             if (snapshot.header().height() <= trust.trusted().height()) {
                 return; // of no use, and no fault of a peer that is behind
             }
@@ -301,22 +313,34 @@ final class SnapshotDownloader {
         }
     }
 
-    private Snapshot read(OfferMessage message) throws MalformedException {
-        VerificationResult verdict = trust.verify(message.proof());
-        if (verdict instanceof VerificationResult.Verified verified
-                && verified.proof().ancestor().isEmpty()) {
-            List<BlockHeader> below = new ArrayList<>();
-            for (Bytes header : message.headers()) {
-                below.add(HeaderCodec.decode(header));
+    /** Takes every well-signed recovery for accepted, so that the caller can ask the operator about each. */
+    private Verified verify(OfferMessage message) throws MalformedException {
+        Proof proof = Proof.read(message.proof());
+        List<Hash> recoveries = new ArrayList<>();
+        for (EpochTransition step : proof.steps()) {
+            if (RecoveryCertificate.standsBeside(step.last())) {
+                RecoveryCertificate certificate = RecoveryCertificate.decode(step.certificate());
+                recoveries.add(certificate.statement().id(trust.trusted().chainId()));
             }
-            return new Snapshot(
-                    verified.proof().attested(),
-                    verified.proof().certificate(),
-                    MerkleFrontier.decode(message.history()),
-                    below,
-                    verified.proof().steps());
+        }
+        VerificationResult verdict = trust.acceptingRecoveries(recoveries).verify(proof);
+        if (verdict instanceof Verified verified && proof.ancestor().isEmpty()) {
+            return verified;
         }
         throw new MalformedException(verdict.toString());
+    }
+
+    private static Snapshot read(Verified verified, OfferMessage message) throws MalformedException {
+        List<BlockHeader> below = new ArrayList<>();
+        for (Bytes header : message.headers()) {
+            below.add(HeaderCodec.decode(header));
+        }
+        return new Snapshot(
+                verified.proof().attested(),
+                verified.proof().certificate(),
+                MerkleFrontier.decode(message.history()),
+                below,
+                verified.proof().steps());
     }
 
     void answered(NodeId peer, PartMessage message) {

@@ -1,5 +1,8 @@
 package org.tallystick.internal.sync;
 
+import java.util.Optional;
+import org.tallystick.proof.Checkpoint;
+
 /**
  * The limits that decide how a node catches up.
  *
@@ -7,14 +10,25 @@ package org.tallystick.internal.sync;
  *     never
  * @param bytesAPart fetched blocks are made final together up to the next certificate after this size in bytes: until a
  *     block is final, reads of the state search the changes of every one below it
+ * @param checkpoint a node below it imports no blocks, only a snapshot that it proves
  */
-public record SyncLimits(long snapshotGap, long bytesAPart) {
+public record SyncLimits(long snapshotGap, long bytesAPart, Optional<Checkpoint> checkpoint) {
     private static final long USUAL_PART = 1 << 20;
 
     public SyncLimits {
         if (snapshotGap < 1) {
             throw new IllegalArgumentException("a snapshot is of a block above the genesis, not above " + snapshotGap);
         }
+    }
+
+    /** Without a checkpoint. */
+    public SyncLimits(long snapshotGap, long bytesAPart) {
+        this(snapshotGap, bytesAPart, Optional.empty());
+    }
+
+    /** The same with a checkpoint, or without. */
+    public SyncLimits with(Optional<Checkpoint> trusted) {
+        return new SyncLimits(snapshotGap, bytesAPart, trusted);
     }
 
     /** With parts of the usual size. */

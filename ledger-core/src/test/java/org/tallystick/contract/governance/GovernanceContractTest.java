@@ -42,7 +42,9 @@ class GovernanceContractTest {
             .toList();
     private final ContractBench bench = new ContractBench(new GovernanceContract(), new AccessContract());
     private final LedgerConfig genesis = new LedgerConfig(
-            new ValidatorSet(0, List.of(validator(0), validator(1), validator(2), validator(3))), Parameters.DEFAULT);
+                    new ValidatorSet(0, List.of(validator(0), validator(1), validator(2), validator(3))),
+                    Parameters.DEFAULT)
+            .with(seats());
     private Hash proposal;
 
     private static Validator validator(int number) {
@@ -52,15 +54,19 @@ class GovernanceContractTest {
                 new NodeId(MockSigner.numbered(1_000 + number).publicKey()));
     }
 
-    @BeforeEach
-    void begin() {
+    private Governance seats() {
         List<Governor> all = new ArrayList<>();
         for (int i = 0; i < governors.size(); i++) {
             all.add(new Governor(
                     "g" + i, governors.get(i), MockSigner.numbered(200 + i).publicKey()));
         }
         all.sort(Comparator.comparing(Governor::account));
-        bench.replaceState(GovernanceState.of(new Governance(all, 3, 3), genesis));
+        return new Governance(all, 3, 3);
+    }
+
+    @BeforeEach
+    void begin() {
+        bench.replaceState(GovernanceState.of(genesis));
         bench.skip(10);
     }
 
@@ -269,7 +275,7 @@ class GovernanceContractTest {
         }));
         List<Governor> one = List.of(
                 new Governor("g", governors.get(0), MockSigner.numbered(200).publicKey()));
-        strict.replaceState(GovernanceState.of(new Governance(one, 1, 1), genesis));
+        strict.replaceState(GovernanceState.of(genesis.with(new Governance(one, 1, 1))));
         for (Change change : List.of(settings(9), new Change.AddValidator(validator(4)))) {
             assertRefused(
                     GovernanceContract.ImpossibleChange.class,
@@ -416,8 +422,7 @@ class GovernanceContractTest {
 
     @Test
     void aGovernorAloneChangesNothing() {
-        for (Call<?> call : List.of(
-                settings(7), new GovernanceContract.ReplaceGovernor(governors.get(1), "me", bench.account("me")))) {
+        for (Call<?> call : List.of(settings(7), new Change.RemoveGovernor(governors.get(1)))) {
             assertRefused(GovernanceContract.NeedsProposal.class, () -> bench.call(governors.get(0), call));
         }
     }
@@ -428,14 +433,18 @@ class GovernanceContractTest {
         propose(1, settings(7));
         approve(3, 1);
         GovernanceContract.Approve earlier = new GovernanceContract.Approve(governors.get(1), proposal);
-        propose(0, new GovernanceContract.ReplaceGovernor(governors.get(3), "successor", successor));
+        propose(
+                0,
+                new Change.ReplaceGovernor(
+                        governors.get(3),
+                        new Governor(
+                                "successor", successor, MockSigner.numbered(300).publicKey())));
         approve(1, 0);
         approve(2, 0);
 
+        bench.skip(1);
         assertRefused(GovernanceContract.NotAGovernor.class, () -> propose(3, settings(8)));
-        bench.call(successor, earlier);
-        assertThat(status().scheduled()).isEmpty();
-        bench.call(governors.get(0), earlier);
-        assertThat(status().scheduled()).isPresent();
+        assertRefused(GovernanceContract.ProposalVoid.class, () -> bench.call(successor, earlier));
+        assertRefused(GovernanceContract.ProposalVoid.class, () -> bench.call(governors.get(0), earlier));
     }
 }

@@ -23,7 +23,6 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
-import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -39,8 +38,7 @@ class RecoveryBlockTest {
     private final Hash chainId = GenesisCodec.chainId(genesis);
     private final BlockState head =
             FinalChain.open(new InMemoryStorage().open(chainId, 1), genesis).head();
-    private final LedgerConfig next =
-            new LedgerConfig(new ValidatorSet(1, genesis.validators().validators()), genesis.parameters());
+    private final LedgerConfig next = genesis.config().next(genesis.validators().validators());
     private final RecoveryStatement statement =
             new RecoveryStatement(0, head.hash(), head.header().timestamp() + 1, next);
 
@@ -101,6 +99,14 @@ class RecoveryBlockTest {
                     throw new IllegalArgumentException("too many validators");
                 }))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("too many validators"));
+    }
+
+    @Test
+    void itIsRefusedWhenItLeavesTheLedgerWithoutGovernors() {
+        LedgerConfig ungoverned = new LedgerConfig(next.validators(), next.parameters());
+        RecoveryStatement careless = new RecoveryStatement(0, head.hash(), statement.timestamp(), ungoverned);
+        assertThat(objection(signed(careless, 0, 2), 0, ANY))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("has no governors"));
     }
 
     @Test

@@ -122,6 +122,6 @@ class ProveTest {
         assertThat(prove(ProofRequest.block(100))).isInstanceOf(ProofResult.NotFinalYet.class);
         assertThat(prove(ProofRequest.history(100))).isInstanceOf(ProofResult.NotFinalYet.class);
         assertThat(prove(ProofRequest.transaction(asset))).isInstanceOf(ProofResult.Unknown.class);
-        assertThat(prove(ProofRequest.block(1).since(1))).isInstanceOf(ProofResult.Pruned.class);
+        assertThat(prove(ProofRequest.block(1).since(1))).isInstanceOf(ProofResult.NotFinalYet.class);
     }
 }

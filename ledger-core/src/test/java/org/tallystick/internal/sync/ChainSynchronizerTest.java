@@ -15,6 +15,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStage;
 import org.tallystick.internal.chain.StoredBlock;
@@ -80,7 +81,8 @@ class ChainSynchronizerTest {
                 new SnapshotStage(store),
                 known,
                 newest -> {},
-                new SyncLimits(Long.MAX_VALUE)));
+                new SyncLimits(Long.MAX_VALUE),
+                new RecoveryConsent()));
     }
 
     /** Believes what says that it is a proof. */

@@ -33,7 +33,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
-import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.proof.Checkpoint;
@@ -221,9 +220,10 @@ class SnapshotTest {
                 GenesisCodec.chainId(genesis),
                 chain.head().height(),
                 chain.head().hash(),
-                new LedgerConfig(genesis.validators(), genesis.parameters()));
+                genesis.config());
         joiner = new SnapshotDownloader(
                 LightClient.at(trusted, this::countingFinality).with(new MockVerifier()),
+                offer -> true,
                 new SnapshotStage(store),
                 current);
         joiner.run();
@@ -476,9 +476,10 @@ class SnapshotTest {
                 GenesisCodec.chainId(genesis),
                 chain.head().height(),
                 chain.head().hash(),
-                new LedgerConfig(genesis.validators(), genesis.parameters()));
+                genesis.config());
         joiner = new SnapshotDownloader(
                 LightClient.at(trusted, new SequencerEngine()::finalityVerifier).with(new MockVerifier()),
+                offer -> true,
                 new SnapshotStage(store),
                 current);
         joiner.run();

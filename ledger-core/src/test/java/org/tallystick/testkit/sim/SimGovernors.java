@@ -38,7 +38,6 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
-import org.tallystick.model.ValidatorSet;
 
 /**
  * The governors of a simulated ledger, one for each of its first validators: they carry one wish after another through
@@ -161,7 +160,7 @@ public final class SimGovernors {
     public RecoveryCertificate recovery(int machine, List<Validator> validators) {
         BlockRef head = cluster.machine(machine).ledger().head();
         LedgerConfig now = cluster.machine(machine).ledger().config();
-        LedgerConfig next = new LedgerConfig(new ValidatorSet(now.epoch() + 1, validators), now.parameters());
+        LedgerConfig next = now.next(validators);
         return sign(new RecoveryStatement(
                 head.height(), head.hash(), Math.max(now(), head.timestamp().toEpochMilli() + 1), next));
     }

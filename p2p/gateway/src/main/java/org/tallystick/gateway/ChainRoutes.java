@@ -95,8 +95,10 @@ record ChainRoutes(Ledger ledger) {
     }
 
     private Route proof(String line, String scope, String claim, Function<GatewayRequest, ProofRequest> wanted) {
-        return Route.of(line, scope, Worker.BLOCKS, Route.BYTES, "A proof file that " + claim, request -> {
-            ProofResult result = ledger.prove(wanted.apply(request)).join();
+        return Route.of(line + " since", scope, Worker.BLOCKS, Route.BYTES, "A proof file that " + claim, request -> {
+            long since = request.number("since", 0, 0, Integer.MAX_VALUE);
+            ProofResult result =
+                    ledger.prove(wanted.apply(request).since(since)).join();
             if (result instanceof ProofResult.Pruned pruned) {
                 throw new HttpProblem(410, "PRUNED", pruned.message());
             } else if (result instanceof ProofResult.NotFinalYet early) {

@@ -38,6 +38,8 @@ final class OpenApi {
             "A field, with - before it for the reverse order; - alone reverses the order of keys or events",
             "after",
             "The member next of the page before",
+            "since",
+            "The epoch of the reader's checkpoint, at which the proof begins; default: 0",
             "from",
             "A height, or the id of the last message that was handled; default: the next block",
             "wait",

@@ -1,7 +1,7 @@
 // Connects, draws the frame, follows the address bar, and keeps the screen up to date.
 import { Key, LedgerError, connect, contractAccount } from './tallystick.js';
 import { language } from './words.js';
-import { el, fill, note, output, problem, refresh, session, t } from './parts.js';
+import { acceptedRecoveries, el, fill, note, output, problem, refresh, session, t } from './parts.js';
 import { VIEWS } from './views.js';
 
 const [header, main, footer] = ['header', 'main', 'footer'].map(name => document.querySelector(name));
@@ -92,7 +92,7 @@ async function start(retrying) {
   const before = obstacle?.reason;
   try {
     session.key = await Key.load();
-    const client = await connect(location.origin, { key: session.key });
+    const client = await connect(location.origin, { key: session.key, acceptRecoveries: acceptedRecoveries() });
     if ((localStorage.chainId ??= client.chainId) !== client.chainId) throw new LedgerError('WRONG_CHAIN', '', { served: client.chainId });
     session.client = client;
     await readStatus(client);

@@ -146,11 +146,36 @@ export function story(status, { sender, call, events, revert }) {
 }
 
 export function problem(error) {
+  if (error.reason === 'RECOVERY_NOT_ACCEPTED') return recoveryQuestion(error.recovery);
   if (!error.reason) console.error(error);
   const word = error.status === 403 ? 'noRole' : hasWord(error.reason) ? error.reason : 'problem';
   const usual = ['NO_STATEMENT', 'NO_PROJECTION', 'INDETERMINATE', 'noRole', 'CHANGED'].includes(word);
   return note(usual ? 'warn' : 'bad', error.revert ? sentence(error.revert) : [t(word), !usual && el('small', { lang: 'en' }, error.message)],
     error.id && el('p', link(`transactions/${error.id}`, t('details'))));
+}
+
+/** The ids of the recoveries that the user of this browser has accepted. */
+export const acceptedRecoveries = () => localStorage.recoveries?.split(' ') ?? [];
+
+/** Names of validators or governors, each in quotation marks. */
+export const quotedNames = names => commas(names.map(name => el('q', name)));
+
+/** The sentence that names a recovery, as verifyProof describes it. */
+export const recoverySentence = ({ height, signers, validators }) =>
+  el('p', t('recoveredBy', number(height), quotedNames(signers), quotedNames(validators)));
+
+/** Asks for the id instead of showing it: a forged proof must not be one click away from being believed. */
+function recoveryQuestion(recovery) {
+  const box = el('input', { type: 'text', required: true, autocomplete: 'off', spellcheck: false });
+  const result = output();
+  const accept = action('acceptRecovery', result, async () => {
+    if (box.value.trim().toLowerCase() !== recovery.id) return note('bad', t('otherRecovery', el('code', recovery.id)));
+    localStorage.recoveries = [...acceptedRecoveries(), recovery.id].join(' ');
+    session.client.trust.acceptRecoveries = acceptedRecoveries();
+    return el('p', t('recoveryAccepted'));
+  });
+  return note('warn', el('strong', t('RECOVERY_NOT_ACCEPTED')), recoverySentence(recovery), el('p', t('askGovernors')),
+    el('label', t('recoveryId'), box), accept, result);
 }
 
 /** A place whose changes screen readers announce. */

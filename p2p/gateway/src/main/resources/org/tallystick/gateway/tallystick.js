@@ -292,12 +292,39 @@ export async function signStatement(chainId, schema, name, fields, keys, signer 
 
 const proven = (holds, message) => check(holds, message, 'BAD_PROOF');
 
-/** Validators and parameters; a genesis has other fields between them. */
-function readConfig(input, between = () => {}) {
+/** The names that validators and governors can have; none passes for several in a list. */
+const WORD = '[A-Za-z0-9\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u017F]+';
+const MEMBER_NAME = new RegExp(`^'?${WORD}(?:(?:[ ._'-]| ')${WORD})*$`);
+
+/** Reads a list of validators or governors, each of which begins with a name of its own. */
+function readMembers(input, size, readRest) {
+  const members = input.list(size, () => ({ name: fromUtf8(input.bytes(2, 64)), ...readRest() }));
+  const distinct = values => new Set(values).size === members.length;
+  check(members.length > 0 && members.every(({ name }) => MEMBER_NAME.test(name)), 'a name is missing or malformed');
+  check(distinct(members.map(({ name }) => name.toLowerCase())), 'a name stands twice');
+  check(distinct(members.map(({ key }) => key)), 'a key stands twice');
+  return members;
+}
+
+/** Reads the governors, if there are any, and completes the configuration with them. */
+function withGovernance(config, input, governed) {
+  if (!governed) return { ...config, governors: [], bytes: join(config.bytes, 0) };
+  const start = input.at;
+  input.expect(1);
+  const governors = readMembers(input, 1, () => ({ account: input.hash(), key: input.key() }));
+  const rules = { threshold: input.uint(1), recoveryThreshold: input.uint(1), delayMs: input.uint(8) };
+  return { ...config, governors, ...rules, bytes: join(config.bytes, 1, input.since(start)) };
+}
+
+/** The configuration of an epoch: validators, parameters and governors. */
+const readConfig = input => withGovernance(readValidatorsAndParameters(input), input, input.uint(1, 1) === 1);
+
+/** A genesis has other fields between the two. */
+function readValidatorsAndParameters(input, between = () => {}) {
   let start = input.at;
   input.expect(1);
   const epoch = input.uint(8);
-  const validators = input.list(2, () => ({ name: input.text(), key: input.key(), node: input.key() }));
+  const validators = readMembers(input, 2, () => ({ key: input.key(), node: input.key() }));
   const first = input.since(start);
   between();
   start = input.at;
@@ -315,16 +342,34 @@ export async function readGenesis(bytes) {
   return Reader.whole(bytes, input => {
     const version = input.uint(2, 2);
     const genesis = { chainId, network: input.text(), time: instant(input.big(8)), engine: input.text() };
-    genesis.config = readConfig(input, () => [input.uint(1), input.list(4, () => input.key())]);
+    const config = readValidatorsAndParameters(input, () => [input.uint(1), input.list(4, () => input.key())]);
     genesis.contracts = input.list(4, () => ({ name: input.text(), version: input.uint(4), schema: fromUtf8(input.bytes(4)) }));
     input.list(4, () => [input.raw(33), input.list(1, () => input.key()), input.uint(1), input.list(1, () => input.hash())]);
-    if (version === 2) {
-      input.expect(1);
-      genesis.governors = input.list(1, () => ({ name: input.text(), account: input.hash(), key: input.key() }));
-      Object.assign(genesis, { threshold: input.uint(1), recoveryThreshold: input.uint(1) });
-    }
+    genesis.config = withGovernance(config, input, version === 2);
     return genesis;
   });
+}
+
+/**
+ * Reads a checkpoint: a final block and the configuration of its epoch, which a verifier trusts in place of the genesis.
+ * @param {Uint8Array} bytes from `tallystick checkpoint`, or the `checkpoint` of a verified proof
+ * @returns {{chainId: string, height: number, block: string, config: object}}
+ */
+export function readCheckpoint(bytes) {
+  return Reader.whole(bytes, input => {
+    input.expect(tag('check'), 1);
+    return { chainId: input.hash(), height: input.uint(8), block: input.hash(), config: readConfig(input) };
+  });
+}
+
+const writeCheckpoint = ({ chainId, height, block, config }) =>
+  join(tag('check'), 1, chainId, uint(8, height), block, config.bytes);
+
+/** What verification starts from: the checkpoint if there is one, else the genesis. */
+function trustAnchor({ chainId, config }, checkpoint) {
+  const trusted = checkpoint ? readCheckpoint(checkpoint) : { chainId, height: 0, block: ZERO, config };
+  check(trusted.chainId === chainId, `the checkpoint is of the ledger ${trusted.chainId}`, 'WRONG_CHAIN');
+  return trusted;
 }
 
 async function readHeader(bytes) {
@@ -357,17 +402,26 @@ async function checkCertificate(header, certificate, { epoch, validators }) {
   return votes.map(vote => vote.name);
 }
 
-async function checkRecovery(genesis, header, certificate, next) {
+/** Checks the signatures of the governors of the epoch that a recovery ends, and describes it. */
+async function checkRecovery(header, certificate, { governors, recoveryThreshold }, next) {
   const statement = join(1, uint(8, header.height - 1), header.parent, uint(8, header.timestamp), next.bytes);
   const signatures = new Map(Reader.whole(certificate, input => {
     input.expect(statement);
     return input.list(1, () => [input.key(), input.raw(64)]);
   }));
-  proven(signatures.size >= genesis.recoveryThreshold, 'too few governors signed the recovery');
-  for (const [key, signature] of signatures) {
-    proven(genesis.governors.some(one => one.key === key) && await isSigned(key, signature, tag('recov'), genesis.chainId, statement),
-      'a signature of the recovery is wrong');
+  const message = join(tag('recov'), header.chainId, statement);
+  const signers = governors.filter(({ key }) => signatures.has(key));
+  proven(signers.length === signatures.size, 'a key that is no recovery key of its epoch signed the recovery');
+  proven(signers.length >= recoveryThreshold, 'too few governors signed the recovery');
+  for (const { key } of signers) {
+    proven(await isSigned(key, signatures.get(key), message), 'a signature of the recovery is wrong');
   }
+  return {
+    id: await sha256(message),
+    height: String(header.height - 1),
+    signers: signers.map(({ name }) => name),
+    validators: next.validators.map(({ name }) => name),
+  };
 }
 
 /** Reads a path, and checks that it leads from an entry to the root of a list (RFC 6962). */
@@ -441,41 +495,90 @@ async function checkClaim(input, block, found) {
   }
 }
 
-/**
- * Checks a proof file against a genesis, through all changes of validators; throws BAD_PROOF unless it holds.
- * Gives `{height, hash, time, signers, validators, transactions, receipts, values}`.
- */
-export async function verifyProof(genesis, file) {
-  check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
-  const input = new Reader(file.subarray(0, -32));
-  let [config, height] = [genesis.config, 0];
-  const nextHeader = async () => {
-    const header = await readHeader(input.bytes(2));
-    proven(header.chainId === genesis.chainId, 'the proof is of another ledger');
-    proven(header.config === await sha256(tag('conf'), config.bytes) && header.height > height, 'a block does not follow from the genesis');
-    height = header.height;
-    return header;
-  };
-  try {
-    proven(await sha256(input.all) === toHex(file.subarray(-32)), 'the file is damaged');
-    input.expect(tag('proof'), 1);
-    for (let steps = input.uint(2, 4_096); steps > 0; steps--) {
-      const [last, certificate, next] = [await nextHeader(), input.bytes(4), readConfig(input)];
-      await (last.engineFields === toHex(utf8('recovery')) ? checkRecovery(genesis, last, certificate, next) : checkCertificate(last, certificate, config));
-      proven(last.nextConfig === await sha256(tag('conf'), next.bytes) && next.epoch === config.epoch + 1, 'a block does not name the next validators');
-      config = next;
+function checkAgainstTrusted(trusted, height, hash) {
+  const agrees = height !== trusted.height || [ZERO, hash].includes(trusted.block);
+  proven(agrees, `block ${height} contradicts the checkpoint`);
+}
+
+/** Checks that a header is of this ledger and configuration, and above a height. */
+async function checkBelongs(header, trusted, config, above) {
+  proven(header.chainId === trusted.chainId, 'the proof is of another ledger');
+  proven(header.config === await sha256(tag('conf'), config.bytes) && header.height > above,
+    `block ${header.height} does not follow from what is trusted, epoch ${trusted.config.epoch}`);
+  checkAgainstTrusted(trusted, header.height, header.hash);
+}
+
+/** Follows the ends of epochs from the trusted one on; gives the last configuration and height, and the recoveries. */
+async function checkSteps(input, trusted) {
+  let { config } = trusted;
+  let height = 0;
+  const recoveries = [];
+  for (let steps = input.uint(2, 4_096); steps > 0; steps--) {
+    const [last, certificate, next] = [await readHeader(input.bytes(2)), input.bytes(4), readConfig(input)];
+    const isBeforeCheckpoint = height === 0 && next.epoch > 0 && next.epoch <= trusted.config.epoch;
+    if (isBeforeCheckpoint) continue;
+    await checkBelongs(last, trusted, config, height);
+    proven(last.height >= trusted.height, `the end of an epoch with block ${last.height} contradicts the checkpoint`);
+    if (last.engineFields === toHex(utf8('recovery'))) {
+      checkAgainstTrusted(trusted, last.height - 1, last.parent);
+      recoveries.push(await checkRecovery(last, certificate, config, next));
+    } else {
+      await checkCertificate(last, certificate, config);
     }
-    const attested = await nextHeader();
-    const signers = await checkCertificate(attested, input.bytes(4), config);
-    const block = input.uint(1, 1) ? await readHeader(input.bytes(2)) : attested;
-    if (block !== attested) await checkIncluded(input, block.hash, block.height, attested.height, attested.historyRoot);
-    const found = { transactions: [], receipts: [], values: [] };
-    for (let claims = input.uint(2, 1_000); claims > 0; claims--) await checkClaim(input, block, found);
-    proven(input.at === input.all.length, 'bytes are left after the proof');
-    return { height: String(block.height), hash: block.hash, time: instant(block.timestamp), signers, validators: config.validators.length, ...found, file };
-  } catch (cause) {
-    throw new LedgerError(cause.name === 'NotSupportedError' ? 'UNSUPPORTED' : 'BAD_PROOF', cause.message, { cause });
+    proven(last.nextConfig === await sha256(tag('conf'), next.bytes) && next.epoch === config.epoch + 1,
+      'a block does not name the next validators');
+    [config, height] = [next, last.height];
   }
+  return { config, height, recoveries };
+}
+
+async function checkProof(trusted, file) {
+  const input = new Reader(file.subarray(0, -32));
+  proven(await sha256(input.all) === toHex(file.subarray(-32)), 'the file is damaged');
+  input.expect(tag('proof'), 1);
+  const { config, height, recoveries } = await checkSteps(input, trusted);
+  const attested = await readHeader(input.bytes(2));
+  await checkBelongs(attested, trusted, config, height);
+  const signers = await checkCertificate(attested, input.bytes(4), config);
+  const block = input.uint(1, 1) ? await readHeader(input.bytes(2)) : attested;
+  if (block !== attested) {
+    await checkIncluded(input, block.hash, block.height, attested.height, attested.historyRoot);
+    checkAgainstTrusted(trusted, block.height, block.hash);
+  }
+  const found = { transactions: [], receipts: [], values: [] };
+  for (let claims = input.uint(2, 1_000); claims > 0; claims--) await checkClaim(input, block, found);
+  proven(input.at === input.all.length, 'bytes are left after the proof');
+  const isNewer = attested.height > trusted.height;
+  const newest = isNewer ? { chainId: trusted.chainId, height: attested.height, block: attested.hash, config } : trusted;
+  return {
+    height: String(block.height), hash: block.hash, time: instant(block.timestamp), signers,
+    validators: config.validators.length, recoveries, checkpoint: writeCheckpoint(newest), ...found, file,
+  };
+}
+
+/**
+ * Checks a proof file through all changes of validators and governors.
+ * @param {object} genesis from readGenesis
+ * @param {Uint8Array} file
+ * @param {object} [trust]
+ * @param {Uint8Array} [trust.checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
+ * @param {string[]} [trust.acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
+ * @returns {Promise<object>} `{height, hash, time, signers, validators, recoveries, checkpoint, transactions, receipts,
+ *   values}`. Show the `recoveries`, each `{id, height, signers, validators}`, and keep the `checkpoint` for next time.
+ * @throws {LedgerError} BAD_PROOF; or RECOVERY_NOT_ACCEPTED, with the `recovery`
+ */
+export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries = [] } = {}) {
+  check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
+  const proof = await checkProof(trustAnchor(genesis, checkpoint), file).catch(cause => {
+    throw new LedgerError(cause.name === 'NotSupportedError' ? 'UNSUPPORTED' : 'BAD_PROOF', cause.message, { cause });
+  });
+  const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
+  if (recovery) {
+    const message = `the proof leads over recovery ${recovery.id} after block ${recovery.height}; `
+      + 'accept it only if the present governors confirm its id';
+    throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
+  }
+  return proof;
 }
 
 // The gateway
@@ -485,7 +588,7 @@ const BUILT_IN = new Map([
   ['access', 'b10a94b97d958eb0eddcb13815fc31adb05f95f3d09b351dbdcfec836b80a7e8'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
   ['attachments', 'ea1d734de3bbbb9b103147d08b2ea9abef026a577d179852383f5fb38a53f428'],
-  ['governance', '087f91ef0bd630f69db1527288af44d919c3c6d22c651a4e4e38d66344f4f846'],
+  ['governance', '2debe11ffb2b5d3439bea5bbd68821d19975e1675a9cb53e135c0b28116a6c8e'],
   ['members', 'df09d8c1ae651e80ab026c20baea273b5e779b9b5a8b3fe039346457d361e07d'],
   ['registry', 'af8978468fc6e2f128826f6eff9b0e9794fba8dad9dc679ebf9baeb1be7df720'],
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
@@ -502,13 +605,18 @@ function search(parameters) {
 /**
  * Connects to a gateway. Options: `chainId`, the ledger that you mean; without it the gateway's word is taken for it.
  * `key`, or `keys` and `account`, to sign in and to make calls. `now`, a clock in Unix milliseconds.
+ * `checkpoint` and `acceptRecoveries`, as verifyProof takes them, for all proofs of this client.
  */
-export async function connect(url, { chainId, key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = {}) {
+export async function connect(url, {
+  chainId, key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now, checkpoint, acceptRecoveries = [],
+} = {}) {
   const client = Object.assign(new Client(), { origin: new URL(url).origin, keys, account, now });
   client.chainId = chainId ?? (await client.health()).chainId;
   const [genesis] = await Promise.all([client.get('/v1/genesis'), client.refresh()]);
   client.genesis = await readGenesis(fromHex(genesis.encoded));
   check(client.genesis.chainId === client.chainId, `the gateway serves the ledger ${client.genesis.chainId}`, 'WRONG_CHAIN');
+  client.trust = { checkpoint, acceptRecoveries };
+  trustAnchor(client.genesis, checkpoint);
   return client;
 }
 
@@ -665,7 +773,11 @@ class Client {
   /** The bytes for a path, such as a proof file or a piece of an attachment. */
   async bytes(path) { return new Uint8Array(await this.#reach((await this.#fetch(path)).arrayBuffer())); }
 
-  async #prove(path) { return verifyProof(this.genesis, await this.bytes(`/v1/proofs/${path}`)); }
+  async #prove(path) {
+    const { epoch } = trustAnchor(this.genesis, this.trust.checkpoint).config;
+    const file = await this.bytes(`/v1/proofs/${path}${epoch > 0 ? `?since=${epoch}` : ''}`);
+    return verifyProof(this.genesis, file, this.trust);
+  }
 
   async #proveValue(path, space, key) {
     const proof = await this.#prove(path);

@@ -6,7 +6,7 @@ import { language } from './words.js';
 import { callForm, choice, control, depending, isGovernor, queryForm, send } from './forms.js';
 import {
   account, action, badge, blockLink, card, commas, download, el, facts, fields, hasWord, lines, link, live, note, number, output,
-  refresh, sentence, session, short, show, story, t, table, time, title, withAssets,
+  quotedNames, recoverySentence, refresh, sentence, session, short, show, story, t, table, time, title, withAssets,
 } from './parts.js';
 
 const get = async (path, parameters) => withAssets(await session.client.get(`/v1/${path}`, parameters));
@@ -39,7 +39,8 @@ async function overview() {
 /** What a proof shows, from the proof alone. */
 function proven(proof, ...claim) {
   return note('good', el('strong', t('checked')),
-    el('p', t('provesBlock', number(proof.height), time(proof.time), proof.signers.join(', '), proof.signers.length, proof.validators)),
+    el('p', t('provesBlock', number(proof.height), time(proof.time), quotedNames(proof.signers), proof.signers.length, proof.validators)),
+    proof.recoveries.map(recoverySentence),
     claim, el('p', el('small', t('anchor'))), el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, t('download')));
 }
 
@@ -177,7 +178,7 @@ async function contracts(query, name, part) {
     el('div', forms('calls', callForm), forms('queries', queryForm)))];
 }
 
-async function proposal({ id, proposal: { calls, reason, validUntil, atHeight }, approvals }, threshold, result) {
+async function proposal({ id, proposal: { calls, reason, validUntil, atHeight }, approvals, objections, runsFrom }, threshold, result) {
   const preview = () => get(`proposals/${id}/preview`, { language });
   const seen = await preview();
   const decoded = await Promise.all(calls.map(({ contract, call }) => session.client.schema(contract)
@@ -195,7 +196,8 @@ async function proposal({ id, proposal: { calls, reason, validUntil, atHeight },
     } finally {
       await refresh();
     }
-  }, name !== 'Retract');
+  }, !['Retract', 'Oppose'].includes(name));
+  const isDelayed = Date.parse(runsFrom) > Date.parse(session.status.health.time);
   const raw = text => text == null ? '–' : el('code', text.replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1…').replaceAll('9223372036854775807', t('unlimited'))
     .replaceAll('Optional.empty', '–').replace(/\b[A-Z]\w*\[/g, '['));
   return card(t('proposalBy', account(approvals[0])), decoded.map(call => el('div.lead', sentence(call, { whole: true }))),
@@ -205,15 +207,19 @@ async function proposal({ id, proposal: { calls, reason, validUntil, atHeight },
     seen.changes.length > 0 && el('details', el('summary', t('changes')),
       lines(seen.changes.map(one => [raw(one.path), facts([t('before'), raw(one.before)], [t('after'), raw(one.after)])]))),
     el('p', t('approvals', commas(approvals.map(one => account(one))), approvals.length, threshold, time(validUntil))),
+    objections.length > 0 && el('p', t('opposedBy', commas(objections.map(one => account(one))))),
+    isDelayed && note('warn', t('delayedUntil', time(runsFrom))),
     isGovernor() && el('div.row', { 'data-proposal': id }, approvals.includes(session.key.account) ? vote('retract', 'Retract') : vote('approve', 'Approve'),
-      approvals.length >= threshold && vote('execute', 'Execute')));
+      session.key.account !== approvals[0] && !objections.includes(session.key.account) && vote('oppose', 'Oppose'),
+      runsFrom && !isDelayed && vote('execute', 'Execute')));
 }
 
 async function governance() {
   const result = output();
   return [t('governance'), result, !schemaOf('governance') ? card(null, t('ungoverned')) : await live(async () => {
-    const { governance: { governors, threshold }, open } = await session.client.query('governance', 'Status');
-    return el('div.columns', card(t('governors'), lines(governors.map(one => account(one.account))), el('p.soft', t('threshold', threshold))),
+    const { governance: { governors, threshold, delayMs }, open } = await session.client.query('governance', 'Status');
+    return el('div.columns', card(t('governors'), lines(governors.map(one => account(one.account))), el('p.soft', t('threshold', threshold)),
+      delayMs > 0 && el('p.soft', t('decisionsWait', number(Math.ceil(delayMs / 60_000))))),
       el('div', open.length ? await Promise.all(open.map(one => proposal(one, threshold, result)))
         : card(t('noProposals'), el('p', t('howToPropose', link('contracts', t('contracts')))))));
   })];

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.RecoveryResult;
@@ -16,6 +17,7 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.governance.Change;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -252,11 +254,19 @@ class MembershipTest {
         cluster.machine(0).ledger().governance().recover(certificate).thenAccept(results::add);
         cluster.run(SECOND);
         assertThat(results.get(1)).isInstanceOf(RecoveryResult.Recovered.class);
+        Hash id = certificate.statement().id(cluster.machine(0).ledger().chainId());
+        for (int machine : List.of(1, 4, 5)) {
+            Ledger ledger = cluster.machine(machine).ledger();
+            assertThat(ledger.health().code()).isEqualTo("RecoveryPending");
+            assertThat(ledger.health().describe()).contains(id.toHex());
+            ledger.governance().acceptRecovery(id);
+        }
         runOn(20);
         cluster.machine(0).ledger().governance().recover(certificate).thenAccept(results::add);
         cluster.run(SECOND);
         assertThat(results.get(2)).isInstanceOf(RecoveryResult.Rejected.class);
         cluster.start(2); // it is not gone after all, and follows
+        cluster.machine(2).ledger().governance().acceptRecovery(id);
         assertThat(cluster.runUntil(() -> cluster.machine(2).ledger().head().height() > stuck + 10, 60 * SECOND))
                 .as("%s", epochs())
                 .isTrue();

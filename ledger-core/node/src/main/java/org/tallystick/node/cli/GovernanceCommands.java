@@ -4,6 +4,8 @@ import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +25,8 @@ import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick.Remote;
@@ -48,6 +52,11 @@ final class GovernanceCommands {
                 "  add CARD                           a validator, once it is admitted",
                 "  replace VALIDATOR CARD             a validator by another, likewise",
                 "  remove VALIDATOR                   a validator",
+                "  add-governor CARD                  a governor, with its recovery key",
+                "  replace-governor NAME CARD         a governor, or its recovery key",
+                "  remove-governor NAME               a governor",
+                "  thresholds DECIDE RECOVER          how many governors are needed",
+                "  delay TIME                         of decisions, such as 0s, 90m or 48h",
                 "  epoch                              a new epoch, so a restored node votes"
             })
     static final class ProposeCalls implements Remote {
@@ -117,10 +126,33 @@ final class GovernanceCommands {
                 case "remove 1" ->
                     List.of(new Change.RemoveValidator(
                             node.validator(words.get(1)).key()));
+                case "add-governor 1" -> List.of(new Change.AddGovernor(card().governor()));
+                case "replace-governor 2" ->
+                    List.of(new Change.ReplaceGovernor(
+                            node.governor(words.get(1)).account(), card().governor()));
+                case "remove-governor 1" ->
+                    List.of(new Change.RemoveGovernor(
+                            node.governor(words.get(1)).account()));
+                case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
+                case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
                 case "epoch 0" ->
                     List.of(new Change.SetParameters(ledger.config().parameters()));
                 default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
             };
+        }
+
+        private static int count(String word) {
+            if (!word.matches("[0-9]{1,3}")) {
+                throw Exit.USAGE.because("a threshold is a number of governors, such as 3");
+            }
+            return Integer.parseInt(word);
+        }
+
+        private static Duration time(String word) {
+            if (!word.matches("[0-9]{1,9}[smh]")) {
+                throw Exit.USAGE.because("a delay is a number of seconds, minutes or hours, such as 0s, 90m or 48h");
+            }
+            return Duration.parse("PT" + word);
         }
 
         private MemberCard card() throws IOException {
@@ -143,16 +175,25 @@ final class GovernanceCommands {
     }
 
     private static String approvals(OpenProposal open, GovernanceStatus status) {
-        return "Approved by "
-                + open.approvals().stream()
-                        .flatMap(one -> status.governance().find(one).stream())
-                        .map(Governor::name)
-                        .collect(Collectors.joining(", "))
-                + "; " + status.governance().threshold() + " are needed. "
-                + (open.isApproved(status.governance())
-                        ? "It waits for a new validator or a height, or reverts:"
-                        : "To approve:")
-                + "\ntallystick vote " + open.id();
+        Governance governance = status.governance();
+        String opposed = open.objections().isEmpty() ? "" : "Opposed by " + names(open.objections(), governance) + ". ";
+        String next;
+        if (open.runsFrom().isEmpty()) {
+            next = "To approve:\ntallystick vote ";
+        } else if (governance.delayMs() > 0) {
+            next = "It runs from " + open.runsFrom().get() + ". To call it off:\ntallystick vote --oppose ";
+        } else {
+            next = "It waits for a new validator or a height, or reverts:\ntallystick vote ";
+        }
+        return "Approved by " + names(open.approvals(), governance) + "; " + governance.threshold() + " are needed. "
+                + opposed + next + open.id();
+    }
+
+    private static String names(List<AccountId> accounts, Governance governance) {
+        return accounts.stream()
+                .flatMap(account -> governance.find(account).stream())
+                .map(Governor::name)
+                .collect(Collectors.joining(", "));
     }
 
     @Command(name = "vote", description = "Show the open proposals, or approve one.")
@@ -160,8 +201,11 @@ final class GovernanceCommands {
         @CommandLine.Mixin
         private RunningNode.Signing signing;
 
-        @Option(names = "--retract", description = "Take your approval back.")
+        @Option(names = "--retract", description = "Take your approval or objection back.")
         private boolean retract;
+
+        @Option(names = "--oppose", description = "Object. A proposal runs only if more approve than object.")
+        private boolean oppose;
 
         @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the proposal.")
         private String id;
@@ -177,14 +221,11 @@ final class GovernanceCommands {
                         .preview(open.proposal(), Locale.ENGLISH)
                         .join();
                 if (open.id().toHex().equals(id)) {
-                    Call<Void> vote = retract
-                            ? new GovernanceContract.Retract(open.proposer(), open.id())
-                            : new GovernanceContract.Approve(open.proposer(), open.id());
                     return standing(
                             node,
                             open.id(),
                             preview,
-                            signing.at(node).call(vote).join());
+                            signing.at(node).call(vote(open)).join());
                 }
                 text.add(preview + "\nReason: "
                         + JsonText.compact(open.proposal().reason()) + "\n" + approvals(open, status));
@@ -195,6 +236,10 @@ final class GovernanceCommands {
                         open.proposal().reason(),
                         "approvals",
                         open.approvals(),
+                        "objections",
+                        open.objections(),
+                        "runsFrom",
+                        open.runsFrom().map(Instant::toString).orElse(null),
                         "preview",
                         preview));
             }
@@ -202,6 +247,17 @@ final class GovernanceCommands {
                 throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
             }
             return Reply.ok(text.toString(), "proposals", all);
+        }
+
+        private Call<Void> vote(OpenProposal open) {
+            if (retract && oppose) {
+                throw Exit.USAGE.because("give either --retract or --oppose");
+            } else if (oppose) {
+                return new GovernanceContract.Oppose(open.proposer(), open.id());
+            }
+            return retract
+                    ? new GovernanceContract.Retract(open.proposer(), open.id())
+                    : new GovernanceContract.Approve(open.proposer(), open.id());
         }
     }
 }

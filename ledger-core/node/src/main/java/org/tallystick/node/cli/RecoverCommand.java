@@ -3,25 +3,30 @@ package org.tallystick.node.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RecoveryResult;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
-import org.tallystick.model.ValidatorSet;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cli.Tallystick.Remote;
@@ -35,11 +40,18 @@ import picocli.CommandLine.Parameters;
         name = "recover",
         description = {
             "Let a ledger go on whose quorum is gone for good.",
-            "Each governor runs this with the same validators and passes FILE on. The last signature that is needed applies it."
+            "Each governor runs this with the same validators and passes FILE on. The last signature that is needed applies it.",
+            "The operator of every other node then runs accept with the id that this prints."
         })
 final class RecoverCommand implements Remote {
     @CommandLine.Mixin
     private Signatures given;
+
+    @Option(
+            names = "--without-governor",
+            paramLabel = "NAME",
+            description = "Also remove a governor that is gone for good. Can be repeated.")
+    private List<String> leaving = new ArrayList<>();
 
     /** The file with the signatures so far, and this governor's key. */
     static final class Signatures {
@@ -60,14 +72,14 @@ final class RecoverCommand implements Remote {
                 throws IOException, MalformedException {
             Set<TransactionSignature> signatures = new HashSet<>(Files.exists(file) ? read().signatures() : List.of());
             if (!signatures.isEmpty() && !read().statement().equals(statement)) {
-                throw Exit.REJECTED.because(file + " names other validators, or another last block than "
+                throw Exit.REJECTED.because(file + " names other validators or governors, or another last block than "
                         + statement.height() + "; nothing was signed");
             }
             PrivateKey signer = KeyFile.open(key, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
-            if (settings.genesis().governance().stream()
+            if (statement.config().governance().stream()
                     .flatMap(all -> all.governors().stream())
                     .noneMatch(one -> one.recoveryKey().equals(signer.publicKey()))) {
-                throw Exit.KEYS.because(key + " is not a recovery key of the genesis");
+                throw Exit.KEYS.because(key + " is not the recovery key of a present governor");
             }
             signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));
             RecoveryCertificate certificate = RecoveryCertificate.of(statement, List.copyOf(signatures));
@@ -93,16 +105,44 @@ final class RecoverCommand implements Remote {
                 throw Exit.REJECTED.because(given.file + " names other validators; nothing was signed");
             }
             given.add(statement, program.settings());
+            Hash id = statement.id(GenesisCodec.chainId(program.settings().genesis()));
             return Reply.ok(
-                    "Signed. Pass it on only if the others confirm block " + statement.height() + " and these keys:\n"
-                            + statement.block()
+                    "Signed recovery " + id
+                            + ".\nPass it on only if a governor whose node you trust was shown the same id."
+                            + "\nIt goes on after block " + statement.height() + " " + statement.block() + " with:"
                             + next.stream()
                                     .map(one -> "\n" + one.name() + " " + one.key())
                                     .collect(Collectors.joining()),
+                    "id",
+                    id,
                     "height",
                     "" + statement.height(),
                     "block",
                     statement.block());
+        }
+    }
+
+    @Command(name = "accept", description = "Let this node follow a recovery whose id the present governors confirm.")
+    static final class Accept implements Remote {
+        @Parameters(paramLabel = "ID", description = "Of the recovery.")
+        private String id;
+
+        @Override
+        public Reply run(RunningNode node) {
+            if (!id.matches("[0-9a-f]{64}")) {
+                throw Exit.USAGE.because("the id of a recovery has 64 hexadecimal digits");
+            }
+            Hash accepted = Hash.fromHex(id);
+            node.ledger().governance().acceptRecovery(accepted);
+            if (node.ledger().health() instanceof Health.Stalled stalled
+                    && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
+                return Reply.ok(
+                        "Accepted. But a peer offers another one, which this node does not follow: "
+                                + pending.recovery().describe() + ".",
+                        "id",
+                        accepted);
+            }
+            return Reply.ok("Accepted. The node follows as soon as a peer offers this recovery.", "id", accepted);
         }
     }
 
@@ -112,30 +152,47 @@ final class RecoverCommand implements Remote {
         if (ledger.health().isRunning()) {
             throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
         }
+        Governance inForce = node.governance()
+                .inForce(ledger.head().height() + 1)
+                .governance()
+                .orElseThrow();
         BlockRef head = ledger.head();
-        ValidatorSet next = new ValidatorSet(
-                ledger.config().epoch() + 1,
-                given.names.stream()
+        LedgerConfig next = ledger.config()
+                .next(given.names.stream()
                         .map(node::validator)
                         .sorted(Comparator.comparing(Validator::key))
                         .toList());
         RecoveryStatement statement = new RecoveryStatement(
-                head.height(),
-                head.hash(),
-                head.timestamp().toEpochMilli() + 1,
-                new LedgerConfig(next, ledger.config().parameters()));
+                head.height(), head.hash(), head.timestamp().toEpochMilli() + 1, next.with(remainingGovernors(node)));
         RecoveryCertificate certificate = given.add(statement, node.settings());
-        int missing = node.governance().governance().recoveryThreshold()
-                - certificate.signatures().size();
+        Hash id = statement.id(ledger.chainId());
+        int missing = inForce.recoveryThreshold() - certificate.signatures().size();
         if (missing > 0) {
             return Reply.ok(
-                    "Signed for block " + head.height() + ". Pass " + given.file + " on; signatures missing: " + missing
-                            + ".",
+                    "Signed recovery " + id + " for block " + head.height() + ". Pass " + given.file
+                            + " on; signatures missing: " + missing + ".",
+                    "id",
+                    id,
                     "missing",
                     missing);
         } else if (ledger.governance().recover(certificate).join() instanceof RecoveryResult.Rejected why) {
             throw Exit.REJECTED.because(why.reason());
         }
-        return Reply.ok("The ledger goes on after block " + head.height() + ".", "missing", 0);
+        return Reply.ok(
+                "The ledger goes on after block " + head.height() + ". At every other node: tallystick accept " + id,
+                "id",
+                id,
+                "missing",
+                0);
+    }
+
+    private Governance remainingGovernors(RunningNode node) {
+        List<Change> removals = leaving.stream()
+                .<Change>map(
+                        name -> new Change.RemoveGovernor(node.governor(name).account()))
+                .toList();
+        return ConfigChanges.apply(node.ledger().config(), removals)
+                .governance()
+                .orElseThrow();
     }
 }

@@ -55,6 +55,7 @@ final class RunCommand implements Local {
             Runtime.getRuntime().addShutdownHook(new Thread(ledger::close));
             RunningNode node = new RunningNode(ledger, settings, contracts);
             timer.scheduleWithFixedDelay(() -> announceReadiness(node, log), 1, 2, TimeUnit.SECONDS);
+            timer.scheduleWithFixedDelay(new DelayedDecisions(node, log), 1, 2, TimeUnit.SECONDS);
             Optional<URI> page = ledger.service(HttpGateway.class).map(HttpGateway::uri);
             program.say(Reply.ok(
                     "The node listens on " + ledger.listenAddress() + "."

@@ -11,6 +11,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.crypto.KeyFile;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
@@ -51,6 +52,15 @@ record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contr
                 .status()
                 .join()
                 .orElseThrow(() -> Exit.USAGE.because("this ledger has no governors"));
+    }
+
+    Governor governor(String name) {
+        List<Governor> all = governance().governance().governors();
+        return all.stream()
+                .filter(governor -> governor.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> Exit.USAGE.because("give the name of one of the governors "
+                        + all.stream().map(Governor::name).toList()));
     }
 
     Validator validator(String name) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -38,6 +40,27 @@ final class StoreCommands {
             }
             long height = node.ledger().operations().backup(file).join().height();
             return Reply.ok(file + " has the ledger up to block " + height + ".", "height", "" + height);
+        }
+    }
+
+    @Command(
+            name = "checkpoint",
+            description = "Write the last block into a new file, for verifiers and new nodes to trust.")
+    static final class WriteCheckpoint implements Remote {
+        @Parameters(paramLabel = "FILE", description = "The checkpoint.")
+        private Path file;
+
+        @Override
+        public Reply run(RunningNode node) throws IOException {
+            Checkpoint checkpoint = node.ledger().governance().checkpoint();
+            Files.write(file, checkpoint.toBytes().toArray(), StandardOpenOption.CREATE_NEW);
+            return Reply.ok(
+                    file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
+                            + checkpoint.config().epoch() + ".",
+                    "height",
+                    "" + checkpoint.height(),
+                    "block",
+                    checkpoint.block());
         }
     }
 

@@ -74,7 +74,11 @@ class FourOrganisationsIT extends Terminal {
         assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
                 .isEqualTo(Exit.REJECTED);
         ok("c", "cosign signatures a b --key c/recovery.p12");
-        ok("b", "recover signatures b a --key b/recovery.p12");
+        String applied = ok("b", "recover signatures b a --key b/recovery.p12").strip();
+        String recovery = applied.substring(applied.lastIndexOf(' ') + 1);
+        until("a", "status", "A peer offers the recovery " + recovery);
+        ok("a", "accept " + recovery);
+        until("a", "status", "Calls become final");
         add("a", 90);
         assertThat(ok("a", "repair")).contains("Damaged: 0");
     }

@@ -1,0 +1,53 @@
+package org.tallystick.internal.sync;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.model.Hash;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.RecoveryNotice;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.proof.VerificationResult.Verified;
+
+/** What a snapshot must follow from: the node's last block, the operator's checkpoint, and accepted recoveries. */
+record SnapshotTrust(ChainSynchronizer.Tools tools) {
+    /** The operator's checkpoint, until the node has reached it. So long, former validators could sign its next blocks. */
+    Optional<Checkpoint> checkpointAhead() {
+        return tools.limits()
+                .checkpoint()
+                .filter(trusted -> trusted.height() > tools.chain().head().height());
+    }
+
+    LightClient fromHead() {
+        BlockState head = tools.chain().head();
+        return client(new Checkpoint(
+                head.header().chainId(),
+                head.height(),
+                head.hash(),
+                tools.config().get()));
+    }
+
+    /** Whether the operator agrees with an offer that follows from the head. A checkpoint vouches for earlier recoveries. */
+    boolean accepts(Verified offer) {
+        Optional<Checkpoint> checkpoint = checkpointAhead();
+        if (checkpoint.isEmpty()) {
+            return hasConsent(offer);
+        }
+        List<Hash> recoveries =
+                offer.recoveries().stream().map(RecoveryNotice::id).toList();
+        VerificationResult result =
+                client(checkpoint.get()).acceptingRecoveries(recoveries).verify(offer.proof());
+        return offer.proof().attested().height() >= checkpoint.get().height()
+                && result instanceof Verified verified
+                && hasConsent(verified);
+    }
+
+    private boolean hasConsent(Verified verified) {
+        return verified.recoveries().stream().allMatch(tools.consent()::allows);
+    }
+
+    private LightClient client(Checkpoint trusted) {
+        return LightClient.at(trusted, tools.finality()).with(tools.signatures());
+    }
+}

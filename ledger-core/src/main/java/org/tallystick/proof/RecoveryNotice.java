@@ -1,0 +1,51 @@
+package org.tallystick.proof;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Validator;
+
+/**
+ * A recovery that enough governors of the epoch it ends have signed. That does not show that the ledger went this way: their
+ * keys can sign for any block of that epoch, also years after it ended. So nodes and verifiers follow a recovery only when
+ * they are given its id.
+ *
+ * @param id {@link RecoveryStatement#id}
+ * @param statement what the governors signed
+ * @param signers the governors that signed, as that epoch names them
+ */
+public record RecoveryNotice(Hash id, RecoveryStatement statement, List<Governor> signers) {
+    /** Rejects null, and copies the list. */
+    public RecoveryNotice {
+        Objects.requireNonNull(id, "id");
+        Objects.requireNonNull(statement, "statement");
+        signers = List.copyOf(signers);
+    }
+
+    /** The notice of a certificate that was {@linkplain RecoveryCertificate#isGood found good} for these governors. */
+    public static RecoveryNotice of(Hash chainId, RecoveryCertificate certificate, Governance governance) {
+        List<Governor> signers = governance.governors().stream()
+                .filter(governor -> certificate.signatures().stream()
+                        .anyMatch(signature -> signature.key().equals(governor.recoveryKey())))
+                .toList();
+        return new RecoveryNotice(certificate.statement().id(chainId), certificate.statement(), signers);
+    }
+
+    /** This recovery in English, as a phrase without a full stop: its id, block, signers and new validators. */
+    public String describe() {
+        List<Validator> validators = statement.config().validators().validators();
+        return "recovery " + id + " after block " + statement.height() + ", by which the governors of epoch "
+                + (statement.config().epoch() - 1) + " "
+                + listed(signers.stream().map(Governor::name).toList()) + " appoint the validators "
+                + listed(validators.stream().map(Validator::name).toList());
+    }
+
+    private static String listed(List<String> names) {
+        return names.stream().sorted().collect(Collectors.joining("\", \"", "(" + names.size() + ": \"", "\")"));
+    }
+}
