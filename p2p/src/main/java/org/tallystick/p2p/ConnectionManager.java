@@ -104,13 +104,16 @@ final class ConnectionManager implements ConnectionEvents {
                     establish(from, true);
                 }
             }
-            case READY -> establish(from, false);
+            case READY -> {
+                Frames.read(Wire.Ready.parser(), body);
+                establish(from, false);
+            }
             case PING -> {
                 long nonce = Frames.read(Wire.Ping.parser(), body).getNonce();
                 from.offer(Frames.control(
                         FrameType.PONG, Wire.Pong.newBuilder().setNonce(nonce).build()));
             }
-            case PONG -> LOG.trace("{} is alive", from.address()); // having been heard is all that counts
+            case PONG -> Frames.read(Wire.Pong.parser(), body); // having been heard is all that counts
             case PEERS -> exchange.onPeers(from, body);
             case CONSENSUS -> deliver(from, MessageKind.CONSENSUS, body);
             case STATUS -> deliver(from, MessageKind.STATUS, body);

@@ -108,6 +108,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
         if (begun != null && begun.type != type) {
             throw new ProtocolViolation("a frame of type " + type + " inside one of type " + begun.type);
         }
+        if (begun != null && length == 0) {
+            throw new ProtocolViolation("an empty segment at the end of a frame of type " + type);
+        }
         long total = (long) length + (begun == null ? 0 : begun.bytes);
         if (total > type.maxBytes()) {
             throw new ProtocolViolation(

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.model.Bytes;
@@ -25,6 +26,7 @@ final class Frames {
     static final int MAX_IDS = 1024;
 
     private static final int PAYLOAD_OVERHEAD = 64;
+    private static final int MAX_LENGTH_BITS = 28; // four bytes; no frame has 256 MiB
     private static final int KEY_BYTES = 1 + SignatureScheme.ED25519.keySize();
     private static final int FIELD_1 = 1 << 3 | 2; // field 1, length-delimited
     private static final int FIELD_2 = 2 << 3 | 2;
@@ -91,10 +93,15 @@ final class Frames {
         return control(type, message);
     }
 
-    /** Reads a control message. */
+    /** Reads a control message, which must be encoded as protobuf itself would. Fields of later versions may follow. */
     static <T extends MessageLite> T read(Parser<T> parser, ByteBuf body) throws ProtocolViolation {
         try {
-            return parser.parseFrom(body.nioBuffer());
+            T message = parser.parseFrom(body.nioBuffer());
+            if (!ByteBuffer.wrap(message.toByteArray()).equals(body.nioBuffer())) {
+                throw new ProtocolViolation(
+                        "a frame that is not in its shortest form, with each field once and in order");
+            }
+            return message;
         } catch (InvalidProtocolBufferException e) {
             throw new ProtocolViolation("a frame that cannot be read: " + e.getMessage(), e);
         }
@@ -211,10 +218,12 @@ final class Frames {
 
     private static int readLength(ByteBuf body) throws ProtocolViolation {
         int value = 0;
-        for (int shift = 0; shift < 32 && body.isReadable(); shift += 7) {
+        for (int shift = 0; shift < MAX_LENGTH_BITS && body.isReadable(); shift += 7) {
             int next = body.readByte();
             value |= (next & 0x7f) << shift;
-            if (next >= 0) {
+            if (next == 0 && shift > 0) {
+                throw new ProtocolViolation("a length that is not in its shortest form");
+            } else if (next >= 0) {
                 return value;
             }
         }

@@ -8,6 +8,7 @@ import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,32 @@ class FramesTest {
                 assertThat(e).hasMessageNotContaining("null");
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0a8000", "0a810007", "0a81800007", "0a818080800007", "0a818080801007", "8a000107"})
+    void aPayloadWhoseTagOrLengthIsNotTheShortestIsRefused(String frame) {
+        assertThatThrownBy(() -> Frames.readPayload(hex(frame), 100)).isInstanceOf(ProtocolViolation.class);
+    }
+
+    /** A padded number, length and tag; a number above 32 bits; a field twice, out of order, and with its default. */
+    @ParameterizedTest
+    @ValueSource(strings = {"088100", "080112810061", "880001", "088180808010", "08020801", "1201610801", "0800120161"})
+    void aControlFrameInAnotherFormThanItsOwnIsRefused(String frame) throws Exception {
+        assertThat(Wire.Goodbye.parseFrom(HexFormat.of().parseHex(frame))).isNotNull();
+        assertThatThrownBy(() -> Frames.read(Wire.Goodbye.parser(), hex(frame)))
+                .isInstanceOf(ProtocolViolation.class)
+                .hasMessageContaining("shortest form");
+    }
+
+    @Test
+    void aControlFrameMayEndWithFieldsOfALaterVersion() throws Exception {
+        assertThat(Frames.read(Wire.Goodbye.parser(), hex("08011801")).getCode())
+                .isEqualTo(1);
+    }
+
+    private static ByteBuf hex(String digits) {
+        return Unpooled.wrappedBuffer(HexFormat.of().parseHex(digits));
     }
 
     @Test

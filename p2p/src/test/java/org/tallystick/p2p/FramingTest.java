@@ -76,6 +76,13 @@ class FramingTest extends TransportTestBase {
     }
 
     @Test
+    void anEmptyLastSegmentEndsTheConnection() throws Exception {
+        peer.sendSegment(FrameType.TRANSACTION.code() | Segments.MORE, FULL);
+        peer.sendSegment(FrameType.TRANSACTION.code(), new byte[0]);
+        assertCutOff("an empty segment");
+    }
+
+    @Test
     void aPartialSegmentThatIsNotFullEndsTheConnection() throws Exception {
         peer.sendSegment(FrameType.CONSENSUS.code() | Segments.MORE, new byte[10]);
         assertCutOff("a segment of 10 bytes");

@@ -44,8 +44,10 @@ final class FieldLimit {
             if (kind == WireFormat.WIRETYPE_START_GROUP || kind == WireFormat.WIRETYPE_END_GROUP) {
                 throw new MalformedException("a message with a group, which may hold any number of fields");
             }
-            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                    && kind == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+            if (kind != field.getLiteType().getWireType()) { // protobuf would keep it as an unknown field
+                throw new MalformedException("a message whose field " + field.getName() + " has another type");
+            }
+            if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 int outer = in.pushLimit(in.readRawVarint32());
                 count(field.getMessageType());
                 in.popLimit(outer);

@@ -2,8 +2,10 @@ package org.tallystick.internal.sync;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.tallystick.codec.MalformedException;
@@ -59,6 +61,15 @@ final class SyncCodec {
 
     private SyncCodec() {}
 
+    /** Protobuf reads padded numbers, repeated fields and any order; a message here has only the form that it writes. */
+    private static <T extends MessageLite> T canonical(T message, byte[] payload) throws MalformedException {
+        if (!Arrays.equals(message.toByteArray(), payload)) {
+            throw new MalformedException(
+                    "a message that is not in its shortest form, with each field once and in order");
+        }
+        return message;
+    }
+
     static byte[] status(long height, Hash head, BitSet takingPart) {
         return Status.newBuilder()
                 .setHeight(height)
@@ -69,17 +80,20 @@ final class SyncCodec {
     }
 
     static StatusMessage readStatus(byte[] payload) throws MalformedException {
+        FieldLimit.require(payload, Status.getDescriptor());
         try {
-            Status status = Status.parseFrom(payload);
+            Status status = canonical(Status.parseFrom(payload), payload);
             if (status.getHeight() < 0
                     || status.getHead().size() != Hash.SIZE
                     || status.getTakingPart().size() > ValidatorSet.MAX_SIZE / Byte.SIZE) {
                 throw new MalformedException("a status with a height, hash or validators out of bounds");
             }
+            BitSet takingPart = BitSet.valueOf(status.getTakingPart().asReadOnlyByteBuffer());
+            if (takingPart.toByteArray().length != status.getTakingPart().size()) {
+                throw new MalformedException("a status whose validators end with a zero byte");
+            }
             return new StatusMessage(
-                    status.getHeight(),
-                    Hash.of(status.getHead().toByteArray()),
-                    BitSet.valueOf(status.getTakingPart().asReadOnlyByteBuffer()));
+                    status.getHeight(), Hash.of(status.getHead().toByteArray()), takingPart);
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedException("a status that cannot be read", e);
         }
@@ -119,8 +133,9 @@ final class SyncCodec {
     }
 
     static Request readRequest(byte[] payload) throws MalformedException {
+        FieldLimit.require(payload, SyncRequest.getDescriptor());
         try {
-            SyncRequest request = SyncRequest.parseFrom(payload);
+            SyncRequest request = canonical(SyncRequest.parseFrom(payload), payload);
             return switch (request.getWhatCase()) {
                 case BLOCKS -> readBlocksRequest(request.getBlocks());
                 case SNAPSHOT -> {
@@ -189,7 +204,7 @@ final class SyncCodec {
     static Response readAnswer(byte[] payload) throws MalformedException {
         FieldLimit.require(payload, SyncResponse.getDescriptor());
         try {
-            SyncResponse response = SyncResponse.parseFrom(payload);
+            SyncResponse response = canonical(SyncResponse.parseFrom(payload), payload);
             return switch (response.getWhatCase()) {
                 case BLOCKS -> read(response.getBlocks());
                 case SNAPSHOT -> {
@@ -243,7 +258,7 @@ final class SyncCodec {
     static BlocksMessage readBlocks(byte[] payload) throws MalformedException {
         FieldLimit.require(payload, Blocks.getDescriptor());
         try {
-            return read(Blocks.parseFrom(payload));
+            return read(canonical(Blocks.parseFrom(payload), payload));
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedException("blocks that cannot be read", e);
         }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.sync.wire.StatePart;
+import org.tallystick.internal.sync.wire.Status;
 import org.tallystick.internal.sync.wire.SyncResponse;
 
 /** A few bytes from a peer cannot become a heap full of objects. */
@@ -62,6 +63,25 @@ class FieldLimitTest {
                 .isInstanceOfSatisfying(
                         SyncCodec.PartMessage.class,
                         part -> assertThat(part.records()).hasSize(records));
+    }
+
+    @Test
+    void everyOtherFormOfAMessageIsRefused() throws Exception {
+        assertThat(SyncCodec.readBlocks(repeated(1, 0x08, 1)).id()).isEqualTo(1);
+        assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x08, 0x81, 0)))
+                .hasMessageContaining("shortest form");
+        assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(2, 0x08, 1))).hasMessageContaining("shortest form");
+        assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x0A, 0))).hasMessageContaining("another type");
+        assertThatThrownBy(() -> SyncCodec.readRequest(repeated(1, 0x12, 0x80, 0)))
+                .hasMessageContaining("shortest form");
+        assertThatThrownBy(() -> SyncCodec.readAnswer(repeated(1, 0x12, 0, 0x0A, 0)))
+                .hasMessageContaining("shortest form");
+        byte[] padded = Status.newBuilder()
+                .setHead(ByteString.copyFrom(new byte[32]))
+                .setTakingPart(ByteString.copyFrom(new byte[] {1, 0}))
+                .build()
+                .toByteArray();
+        assertThatThrownBy(() -> SyncCodec.readStatus(padded)).hasMessageContaining("zero byte");
     }
 
     @Test
