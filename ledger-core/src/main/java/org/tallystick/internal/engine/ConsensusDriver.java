@@ -149,6 +149,9 @@ public final class ConsensusDriver {
             lifeCycle.fail(e);
             return;
         }
+        if (started && status.role() == EngineStatus.Role.CONFIRMING) {
+            status = protocol.status(); // at once, or health would deny a vote that has made a block final
+        }
         if (!ordered.isEmpty()) {
             outbox.submit(ordered);
         }

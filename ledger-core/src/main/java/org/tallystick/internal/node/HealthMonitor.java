@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -35,7 +34,6 @@ import org.tallystick.spi.transport.MessageKind;
  * Derives the health of a node from its parts, and sends its status to peers. Safe for use by several threads; never
  * blocks.
  *
- * @param waited number of rounds in which calls waited and no block came
  * @param told what peers were told last
  */
 record HealthMonitor(
@@ -51,7 +49,7 @@ record HealthMonitor(
         StoreDamageTracker damage,
         RecoveryConsent recoveries,
         ReleaseWatch releases,
-        AtomicInteger waited,
+        ChainProgress blocks,
         AtomicReference<byte[]> told) {
     private static final long ROUND_MS = 500;
     private static final long MIN_PATIENCE_MS = 3_000;
@@ -61,18 +59,11 @@ record HealthMonitor(
     private static final long STUCK_NANOS = 1_000_000_000;
     private static final int BLOCKS_BEHIND = 8;
 
-    void progressed() {
-        waited.set(0);
-    }
-
     /** Called twice a second. Peers hear what has changed, and every second that a validator is there. */
     void round() {
         long round = syncer.presence().nextRound();
-        if (driver.status().waiting() || isStuck()) {
-            waited.incrementAndGet();
-        } else {
-            waited.set(0);
-        }
+        EngineStatus now = driver.status();
+        blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING);
         releases.round(() -> health().isRunning());
         byte[] status = status();
         boolean validates =
@@ -158,8 +149,16 @@ record HealthMonitor(
         int needed = engine.requiredOnline(validators);
         boolean suspended = status.role() == Role.LOST_JOURNAL || status.role() == Role.CONFIRMING;
         boolean onlySelfMissing = suspended && missing.size() == 1;
-        if (present.cardinality() < needed && !onlySelfMissing) {
-            waited.set(0); // for a block, which cannot come before there are enough
+        long height = chain.head().height();
+        if (status.role() == Role.CONFIRMING && blocks.hasJustBegun(height)) {
+            return new Health.Starting(); // the answers that have confirmed the others are on their way here too
+        }
+        boolean tooFew = present.cardinality() < needed && !onlySelfMissing;
+        if (tooFew && blocks.isRecent(height) && !syncer.presence().hasLostPeerLately()) {
+            // The block proves a quorum, of which the validators' reports do not tell yet.
+            missing = names(validators, i -> isGone(validators.get(i).node()));
+        } else if (tooFew) {
+            blocks.restartWaiting(); // for a block, which cannot come before there are enough
             List<String> gone = names(
                     validators, i -> !present.get(i) && isGone(validators.get(i).node()));
             return new Health.Stalled(
@@ -168,7 +167,7 @@ record HealthMonitor(
         if (suspended) {
             return new Health.Stalled(new StallReport.VotingSuspended(status.detail()));
         }
-        if (waited.get() * ROUND_MS > patience(config.parameters())) {
+        if (blocks.roundsWaited(height) * ROUND_MS > patience(config.parameters())) {
             return new Health.Stalled(worker.diverged()
                     .filter(other -> other.height() > chain.head().height())
                     .<StallReport>map(other -> other)

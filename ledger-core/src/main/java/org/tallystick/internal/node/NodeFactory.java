@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
@@ -326,7 +325,7 @@ public final class NodeFactory {
                 owner.recoveries(),
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
-                new AtomicInteger(),
+                new ChainProgress(chain.head().height()),
                 new AtomicReference<>(new byte[0]));
         router = new PeerMessageRouter(
                 lifeCycle,
@@ -354,7 +353,6 @@ public final class NodeFactory {
         committer.onInstalled(() -> {
             owner.recent().restartAfter(chain.head().height());
             permissioning.refresh();
-            health.progressed();
             subscriptions.wake();
             repairer.addOldBlocks();
             processor.requireVersions(chain.head());
@@ -364,7 +362,6 @@ public final class NodeFactory {
             owner.meters().count(step, config.engine());
             permissioning.update(step.blocks());
             server.finalized(step.last().header());
-            health.progressed();
             subscriptions.wake();
             announcer.announce(step.blocks(), step.certificate());
             processor.requireVersions(step.last());

@@ -24,6 +24,7 @@ public final class Presence {
     private final Map<NodeId, BitSet> reports = new ConcurrentHashMap<>(); // of the connected peers
     private final Map<NodeId, Long> heights = new ConcurrentHashMap<>(); // of those reports
     private final AtomicLong round = new AtomicLong();
+    private volatile long lastLoss = Long.MIN_VALUE / 2; // the round in which a peer last disconnected
 
     /** Begins a round, and returns its number. */
     public long nextRound() {
@@ -35,6 +36,7 @@ public final class Presence {
     }
 
     void disconnected(NodeId peer) {
+        lastLoss = round.get();
         lastHeard.remove(peer);
         reports.remove(peer);
         heights.remove(peer);
@@ -71,6 +73,11 @@ public final class Presence {
     /** Whether a peer has given a sign of life lately. */
     public boolean isAlive(NodeId peer) {
         return round.get() - lastHeard.getOrDefault(peer, Long.MIN_VALUE / 2) <= MAX_SILENT_ROUNDS;
+    }
+
+    /** Whether a peer has disconnected within about the last two seconds. */
+    public boolean hasLostPeerLately() {
+        return round.get() - lastLoss <= MAX_SILENT_ROUNDS;
     }
 
     private BitSet heard(ValidatorSet validators, NodeId self, boolean votes) {

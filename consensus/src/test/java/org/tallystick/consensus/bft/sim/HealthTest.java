@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.consensus.bft.BftSimEngine;
@@ -93,6 +97,38 @@ class HealthTest {
         awaitHealth(Health.Failed.class::isInstance, 5 * SECOND, 1, 2);
         awaitHealth(without(2, "v1", "v2"), 3 * SECOND, 0, 3, 4);
         assertThat(cluster.machine(0).ledger().peers()).as("the links").hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void noNodeIsStalledOnceItHasTheFirstBlock(long seed) {
+        SimCluster.Shape shape = new SimCluster.Shape(4, 1, 0, List.of(), Parameters.DEFAULT, "bft");
+        cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), seed);
+        cluster.startAll();
+        new SimWorkload(cluster, 1, 1, SECOND / 10, 8).begin();
+        IntPredicate hasBlock =
+                machine -> cluster.machine(machine).ledger().head().height() > 0;
+        Supplier<List<Health>> stalled = () -> IntStream.of(everyone())
+                .filter(hasBlock)
+                .mapToObj(this::health)
+                .filter(Health.Stalled.class::isInstance)
+                .toList();
+
+        cluster.runUntil(() -> !stalled.get().isEmpty(), 3 * SECOND / 2);
+
+        assertThat(stalled.get()).isEmpty();
+        assertThat(IntStream.of(everyone()).allMatch(hasBlock)).isTrue();
+    }
+
+    @Test
+    void aQuorumThatLeavesRightAfterABlockIsMissedAtOnce() {
+        open(0);
+        workload.begin();
+        cluster.run(SECOND);
+        cluster.crash(2);
+        cluster.crash(3);
+        cluster.runUntil(() -> cluster.machine(0).ledger().peers().size() == 1, 30 * SECOND);
+        awaitHealth(without(2, "v2", "v3"), SECOND / 10, 0);
     }
 
     @Test
