@@ -266,6 +266,19 @@ public sealed interface Health {
         }
 
         /**
+         * The heap was full. The node is reopened from its disk, after pauses of up to 10 s.
+         *
+         * @param reason the error, and the contract if it occurred in one
+         */
+        record OutOfMemory(String reason) implements StallReport {
+            @Override
+            public String suggestion() {
+                return "The node ran out of memory, and is being reopened: " + reason + ". If this recurs, give it a"
+                        + " larger heap, and look for a contract that allocates as much as its caller asks for.";
+            }
+        }
+
+        /**
          * All peers have pruned the next block of this node, and none offers a snapshot that it may use.
          *
          * @param height of its last block

@@ -32,7 +32,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Restarts a node after a temporary failure of its disk. What a failed write or sync has left on the medium is not known,
+ * Restarts a node after a temporary failure of its disk, or a shortage of memory. What the failed step has left is not known,
  * so the failed node is not used again: from then on it neither sends nor votes, and only answers reads. When the storage
  * is writable again, it is closed and another is created from what the disk has, which is what a restart of the process
  * would do. What the application holds outlives the nodes: it has a {@link LedgerNode}, subscriptions, and threads for its
@@ -160,8 +160,9 @@ public final class NodeSupervisor {
 
     /** The node has stopped; on any of its threads. */
     void failed(Failure failure) {
-        if (failure instanceof Failure.StorageFailed storage) {
-            trouble = storage.message();
+        Optional<String> passing = passingTrouble(failure);
+        if (passing.isPresent()) {
+            trouble = passing.get();
             if (node != null) { // else it is being opened, which looks for a failure at the end
                 care.execute(this::tryIfFailed);
             }
@@ -170,6 +171,25 @@ public final class NodeSupervisor {
             away = true; // so that it is not taken for the end
             care.execute(this::replaceDamaged);
         }
+    }
+
+    /**
+     * The message of a failure that may be over in a moment. Memory is short for all threads while one query or call of a
+     * contract takes the whole heap, and is free again when that has ended with its own error.
+     */
+    private static Optional<String> passingTrouble(Failure failure) {
+        if (failure instanceof Failure.StorageFailed storage) {
+            return Optional.of(storage.message());
+        } else if (failure instanceof Failure.Internal internal) {
+            return Optional.of(internal.message()).filter(NodeSupervisor::isOfMemory);
+        } else if (failure instanceof Failure.ContractError error) {
+            return Optional.of(error.message()).filter(NodeSupervisor::isOfMemory);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isOfMemory(String trouble) {
+        return trouble.contains(OutOfMemoryError.class.getName());
     }
 
     /** Opens the store, or when that is damaged, a new one that is filled from peers. */
@@ -265,7 +285,7 @@ public final class NodeSupervisor {
             leave();
             NodeParts revived = openNode();
             LOG.info(
-                    "storage is available again: the node resumes from block {}",
+                    "the node was reopened, and resumes from block {}",
                     revived.chain().head().height());
             take(revived);
         } catch (RuntimeException | Error e) { // an error may pass too, as when memory was short
@@ -291,9 +311,14 @@ public final class NodeSupervisor {
         if (end.isPresent()) {
             return new Health.Failed(end.get());
         }
-        return isWaiting()
-                ? new Health.Stalled(new StallReport.StorageUnavailable(trouble))
-                : withLag(node.health().health());
+        if (isWaiting()) {
+            String why = trouble;
+            return new Health.Stalled(
+                    isOfMemory(why) ? new StallReport.OutOfMemory(why) : new StallReport.StorageUnavailable(why));
+        }
+        Health now = node.health().health();
+        boolean failedMeanwhile = now instanceof Health.Failed && isWaiting();
+        return failedMeanwhile ? health() : withLag(now);
     }
 
     private Health withLag(Health health) {
@@ -321,7 +346,12 @@ public final class NodeSupervisor {
 
     /** Whether another node is to replace the current one. */
     boolean isWaiting() {
-        return away || (revives && node.lifeCycle().failure().orElse(null) instanceof Failure.StorageFailed);
+        return away
+                || (revives
+                        && node.lifeCycle()
+                                .failure()
+                                .flatMap(NodeSupervisor::passingTrouble)
+                                .isPresent());
     }
 
     /** The current node, perhaps closed. */

@@ -3,6 +3,7 @@ package org.tallystick.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -176,6 +177,26 @@ class NodeSupervisorTest {
         await().untilTrue(tried);
         disk.faults(StorageFaults.NONE);
         await().until(() -> ledger.health().isRunning());
+        assertThat(issue()).isInstanceOf(SubmitResult.Final.class);
+        assertWhole();
+    }
+
+    @Test
+    void goesOnAfterMemoryWasShortOnItsOwnThread() throws Exception {
+        issue();
+        disk.faults(new StorageFaults() {
+            @Override
+            public Commit onCommit(WriteBatch batch) {
+                throw new OutOfMemoryError("made for the test");
+            }
+        });
+        assertThat(issue()).isInstanceOf(SubmitResult.Indeterminate.class);
+        await().until(() -> ledger.health().code().equals("OutOfMemory"));
+        assertThat(ledger.health().needsRestart()).isFalse();
+
+        disk.faults(StorageFaults.NONE);
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> ledger.health().isRunning());
         assertThat(issue()).isInstanceOf(SubmitResult.Final.class);
         assertWhole();
     }

@@ -45,6 +45,7 @@ export const WORDS = {
   NoQuorum: ['Too few validators are online. Start those that are offline.', 'Er zijn te weinig validators online. Start de validators die offline zijn.'],
   NoPeers: ['The node reaches no other. Check the network and the other nodes.', 'De node bereikt geen andere. Controleer het netwerk en de andere nodes.'],
   StorageUnavailable: ['The disk is full or failing. Free some space.', 'De schijf is vol of kapot. Maak ruimte vrij.'],
+  OutOfMemory: ['The node ran out of memory and starts again.', 'De node had te weinig geheugen en start opnieuw.'],
   ConsensusDelayed: ['The validators do not agree in time. Check their clocks and load.', 'De validators worden het niet op tijd eens. Controleer hun klok en belasting.'],
   VersionNeeded: ['The node lacks a new version. Install it.', 'De node mist een nieuwe versie. Installeer die.'],
   tellOperator: ['Pass the message below on to the operator of this node.', 'Geef de melding hieronder door aan de beheerder van deze node.'],
