@@ -2,19 +2,27 @@ package org.tallystick.examples.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerStores;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.Genesis;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.projection.SqlProjection;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.TokenCalls;
 
@@ -45,31 +53,37 @@ public final class Deployment implements Consumer<Path> {
         }
     }
 
+    /** The first deployment makes keys, genesis and store. The later ones find them, as on a real server. */
     private static void use(Path directory) throws Exception {
-        EmbeddedCluster alone = new EmbeddedCluster(directory, 1, 0);
-        Path keys = directory.resolve("node.p12");
-        Identity made = interrupted(() -> Identity.openOrCreate(keys, PASSPHRASE));
-        assertThat(interrupted(() -> Identity.openOrCreate(keys, PASSPHRASE)).nodeId())
-                .isEqualTo(made.nodeId());
-        Path accounts = directory.resolve("accounts.p12");
+        Path scratch = Files.createTempDirectory(directory, "scratch");
+        Identity identity = interrupted(() -> Identity.openOrCreate(directory.resolve("node.p12"), PASSPHRASE));
         PrivateKey key = PrivateKey.generate(new SecureRandom());
         interrupted(() -> {
-            KeyFile.create(accounts, "alice", key, PASSPHRASE);
+            KeyFile.create(scratch.resolve("accounts.p12"), "alice", key, PASSPHRASE);
             return null;
         });
-        Path genesis = directory.resolve("genesis.json");
+        Genesis genesis = Genesis.builder("deployed", BftEngine.NAME, Instant.ofEpochSecond(1_700_000_000))
+                .contract(TokenContract.ID, TokenContract.VERSION)
+                .validator(identity.validator("only"))
+                .build();
         interrupted(() -> {
-            GenesisFile.save(genesis, alone.genesis());
+            GenesisFile.save(directory.resolve("genesis.json"), genesis);
             return null;
         });
-        assertThat(interrupted(() -> GenesisFile.load(genesis))).isEqualTo(alone.genesis());
-        Path backup = directory.resolve("backup");
-        Ledger ledger = interrupted(() -> alone.builder(0).open());
+        assertThat(interrupted(() -> GenesisFile.load(directory.resolve("genesis.json"))))
+                .isEqualTo(genesis);
+        Path backup = scratch.resolve("backup");
+        Ledger ledger = interrupted(() -> node(genesis, identity, RocksDbStorage.at(directory.resolve("store")))
+                .service(SqlProjection.embedded(directory))
+                .service(HttpGateway.listen("127.0.0.1", 0))
+                .open());
         try {
             AccountClient account = interrupted(() -> ledger.account(key));
             CompletableFuture<?> call =
                     interrupted(() -> account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1)));
             interrupted(call::join);
+            interrupted(() -> ledger.state().schemas());
+            interrupted(() -> ledger.operations().metrics());
             interrupted(() -> ledger.operations().backup(backup).join());
         } finally {
             interrupted(() -> {
@@ -77,14 +91,23 @@ public final class Deployment implements Consumer<Path> {
                 return null;
             });
         }
-        RocksDbStorage restored = RocksDbStorage.at(directory.resolve("restored"));
+        RocksDbStorage restored = RocksDbStorage.at(scratch.resolve("restored"));
         interrupted(() -> {
-            LedgerStores.restore(backup, restored, alone.genesis());
+            LedgerStores.restore(backup, restored, genesis);
             return null;
         });
-        assertThat(interrupted(() -> LedgerStores.verify(restored, alone.genesis(), true))
+        assertThat(interrupted(() -> LedgerStores.verify(restored, genesis, true))
                         .findings())
                 .isEmpty();
-        interrupted(() -> alone.builder(0).storage(restored).open()).close();
+        interrupted(() -> node(genesis, identity, restored).open()).close();
+    }
+
+    private static LedgerBuilder node(Genesis genesis, Identity identity, RocksDbStorage storage) {
+        return Ledger.builder()
+                .genesis(genesis)
+                .identity(identity)
+                .storage(storage)
+                .transport(NettyTransport.listen("127.0.0.1", 0))
+                .engine(new BftEngine());
     }
 }

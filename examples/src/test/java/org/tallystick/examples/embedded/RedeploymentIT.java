@@ -78,11 +78,11 @@ class RedeploymentIT {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void tenDeploymentsKeepNoMoreThanTwo() throws Exception {
+    void tenDeploymentsOnOneStoreKeepNoMoreThanTwo() throws Exception {
         List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
         long[] memoryBefore = new long[1];
         for (int round = 0; round < ROUNDS; round++) {
-            loaders.add(deploy(Files.createDirectory(directory.resolve("deployment-" + round))));
+            loaders.add(deploy(directory));
             if (round == WARM_UP) {
                 memoryBefore[0] = OpenCloseIT.residentKb();
             }

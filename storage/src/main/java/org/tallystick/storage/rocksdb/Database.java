@@ -217,5 +217,6 @@ final class Database implements AutoCloseable {
     @Override
     public void close() {
         natives.close();
+        BackgroundThreads.renew();
     }
 }
