@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,21 @@ class HostEnvironmentIT {
         assertThat(run(THIS_JAVA, CLASS_PATH, "-Djava.security.properties==" + properties))
                 .contains(
                         "LedgerException: the JDK's security provider SunEC is missing: add the module jdk.crypto.ec");
+    }
+
+    @Test
+    void aRuntimeWithOnlyTheDocumentedModulesIsEnough() throws Exception {
+        String modules = "java.base,java.logging,jdk.crypto.ec";
+        assertThat(Files.readString(Path.of("../ledger-core/docs/configure.md")))
+                .contains("`" + modules + "`");
+        Path reduced = directory.resolve("runtime");
+        ToolProvider jlink = ToolProvider.findFirst("jlink").orElseThrow();
+        assertThat(jlink.run(System.out, System.err, "--add-modules", modules, "--output", reduced.toString()))
+                .isZero();
+
+        assertThat(run(reduced, CLASS_PATH)).contains("It is final.").doesNotContain("ERROR");
+        assertThat(run(reduced, CLASS_PATH, "--limit-modules", "java.base,jdk.crypto.ec"))
+                .contains("LedgerException: the Java runtime lacks the module java.logging");
     }
 
     @Test

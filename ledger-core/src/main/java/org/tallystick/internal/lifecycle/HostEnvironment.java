@@ -2,6 +2,7 @@ package org.tallystick.internal.lifecycle;
 
 import java.net.URL;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.tallystick.crypto.JdkProvider;
@@ -17,10 +18,33 @@ public final class HostEnvironment {
             new Library("org/objectweb/asm/", "ClassReader", "ASM 9.1", "asm.version"),
             new Library("org/rocksdb/", "RocksDB", "RocksDB 11.8.1", "rocksdb.version"));
 
+    /** What protobuf needs of the JDK. It would miss them only when the first peer connects, on a thread of the network. */
+    private static final List<String> MODULES = List.of("java.logging");
+
+    /** What the projection and its drivers need, and miss while the node opens. */
+    private static final Map<String, String> MODULES_BY_PACKAGE = Map.of(
+            "java/sql/", "java.sql",
+            "javax/sql/", "java.sql",
+            "javax/naming/", "java.naming",
+            "java/lang/management/", "java.management");
+
     private HostEnvironment() {}
+
+    private static void requireModules() {
+        for (String module : MODULES) {
+            if (ModuleLayer.boot().findModule(module).isEmpty()) {
+                throw new LedgerException(lackingModule(module));
+            }
+        }
+    }
+
+    private static String lackingModule(String module) {
+        return "the Java runtime lacks the module " + module + ": add it to the --add-modules of jlink, or of java";
+    }
 
     /** Opens something; throws {@link LedgerException} when the environment lacks something. */
     public static <T> T open(Supplier<T> opening) {
+        requireModules();
         List.of(JdkProvider.values()).forEach(JdkProvider::get);
         try {
             return opening.get();
@@ -57,6 +81,11 @@ public final class HostEnvironment {
                 URL found = HostEnvironment.class.getResource("/" + library.packages + library.probe + ".class");
                 return library.needed + " or later is needed, and the class path has " + found
                         + ": set the Maven property " + library.property + " (" + fault + ")";
+            }
+        }
+        for (Map.Entry<String, String> module : MODULES_BY_PACKAGE.entrySet()) {
+            if (fault.replace('.', '/').contains(module.getKey())) {
+                return lackingModule(module.getValue()) + " (" + fault + ")";
             }
         }
         return "the class path or the Java runtime lacks a class: " + fault;
