@@ -3,6 +3,7 @@ package org.tallystick.crypto;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -12,10 +13,13 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.files.DurableFile;
 
-/** Files that only their owner may read or write, where the file system knows such a thing (POSIX). */
+/** Files and directories that only their owner may read or write, where the file system knows such a thing (POSIX). */
 public final class OwnerOnlyFile {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnerOnlyFile.class);
     private static final Set<PosixFilePermission> OWNER =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
@@ -35,10 +39,51 @@ public final class OwnerOnlyFile {
         random.nextBytes(suffix);
         Path draft = directory.resolve(
                 "." + file.getFileName() + "." + HexFormat.of().formatHex(suffix) + ".tmp");
-        if (isPosix(directory)) {
+        create(file, draft, out -> out.write(content));
+    }
+
+    /**
+     * The same for content of any size; see {@link DurableFile#create}. A file or link in the draft's place is removed, never
+     * written to.
+     */
+    public static void create(Path file, Path draft, DurableFile.Content content) throws IOException {
+        Files.deleteIfExists(draft);
+        if (isPosix(draft)) {
             Files.createFile(draft, PosixFilePermissions.asFileAttribute(OWNER));
         }
-        DurableFile.create(file, draft, out -> out.write(content));
+        DurableFile.create(file, draft, content);
+    }
+
+    /**
+     * Makes a directory if it is missing, and closes it to other users. That protects all files in it, whatever permissions
+     * they get from the umask. Missing directories above it are made as usual.
+     *
+     * @return the directory
+     */
+    public static Path directory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) { // which it also is through a link
+            Files.createDirectories(directory);
+        }
+        restrict(directory);
+        return directory;
+    }
+
+    /**
+     * Takes all permissions of a file or directory from the group and from others. Only logs a warning where that is not
+     * allowed, as on a volume that belongs to another user.
+     */
+    public static void restrict(Path path) throws IOException {
+        Set<PosixFilePermission> exposed = exposure(path);
+        if (exposed.isEmpty()) {
+            return;
+        }
+        Set<PosixFilePermission> kept = Files.getPosixFilePermissions(path);
+        kept.removeAll(exposed);
+        try {
+            Files.setPosixFilePermissions(path, kept);
+        } catch (FileSystemException e) {
+            LOG.warn("other users have access to {}; its owner should run chmod go= on it ({})", path, e.toString());
+        }
     }
 
     /** Reads a whole file, or nothing when it is longer than {@code most} bytes. */
@@ -59,7 +104,7 @@ public final class OwnerOnlyFile {
         return permissions;
     }
 
-    private static boolean isPosix(Path path) throws IOException {
-        return Files.getFileStore(path).supportsFileAttributeView("posix");
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -30,7 +31,11 @@ public final class DurableFile {
     public static void create(Path file, Path draft, Content content) throws IOException {
         try {
             // Unlike a channel, a stream stays open when its thread is interrupted.
-            try (OutputStream out = Files.newOutputStream(draft)) {
+            try (OutputStream out = Files.newOutputStream(
+                    draft,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    LinkOption.NOFOLLOW_LINKS)) {
                 content.writeTo(out);
                 sync(draft, StandardOpenOption.WRITE);
             }

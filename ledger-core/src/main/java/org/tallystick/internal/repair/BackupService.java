@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
-import org.tallystick.files.DurableFile;
+import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
@@ -91,7 +91,7 @@ public final class BackupService {
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
         BooleanSupplier isClosed = () -> lifeCycle.phase() instanceof NodeLifecycle.Phase.Closed;
         try (ChainView view = chain.view()) {
-            DurableFile.create(file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, out, isClosed));
+            OwnerOnlyFile.create(file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, out, isClosed));
             return view.head().ref();
         }
     }

@@ -1,5 +1,6 @@
 package org.tallystick.projection;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -21,7 +22,9 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
+import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.runtime.SystemRuntime;
 
@@ -64,7 +67,12 @@ public final class SqlProjection implements Projection {
         return new SqlProjection(source, "ledger_", List.of());
     }
 
-    /** Into an H2 database in a directory, which is made if it is missing. The host reads it through {@link #dataSource()}. */
+    /**
+     * Into an H2 database in the subdirectory {@code lists} of a directory. That is made now if it is missing, and closed to
+     * other users of the machine. The host reads the database through {@link #dataSource()}.
+     *
+     * @throws LedgerException when the subdirectory cannot be made
+     */
     public static SqlProjection embedded(Path directory) {
         return into(EmbeddedDatabase.in(directory));
     }
@@ -261,9 +269,15 @@ public final class SqlProjection implements Projection {
     /** A class of its own, so that a host with another database can leave H2 out. */
     private static final class EmbeddedDatabase {
         static DataSource in(Path directory) {
-            String file = directory.toAbsolutePath().resolve("lists").toString();
+            Path own = directory.toAbsolutePath().resolve("lists");
+            String file = own.resolve("lists").toString();
             if (file.contains(";")) {
                 throw new IllegalArgumentException("H2 cannot use a path with ';': " + directory);
+            }
+            try {
+                OwnerOnlyFile.directory(own); // H2 makes its files by the umask
+            } catch (IOException e) {
+                throw new LedgerException("the directory " + own + " cannot be made: " + e, e);
             }
             JdbcDataSource h2 = new JdbcDataSource();
             h2.setURL("jdbc:h2:retry:" + file + ";DB_CLOSE_ON_EXIT=FALSE"); // survives interrupts; no shutdown hook

@@ -20,6 +20,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.spi.storage.StorageException;
 
 /**
@@ -75,6 +76,7 @@ final class DirectoryLock implements AutoCloseable {
         FileChannel file =
                 FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
+            OwnerOnlyFile.restrict(directory.resolve("lock")); // a user who can read it can lock it
             if (!tryLock(file) || answers(address)) {
                 throw new StorageException(
                         StorageException.Kind.LOCKED,

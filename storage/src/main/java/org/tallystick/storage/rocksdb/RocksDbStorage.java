@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.files.Interrupts;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
@@ -15,11 +17,11 @@ import org.tallystick.spi.storage.StorageException;
 /**
  * Keeps a ledger in a directory: the ledger itself in a RocksDB under {@code db}, the vote journal in files under
  * {@code votes}. Other files in the directory are left alone, but for {@code probe.tmp}
- * and, after damage, {@code db.damaged}.
+ * and, after damage, {@code db.damaged}. Opening closes {@code db} and {@code votes} to other users of the machine.
  *
  * <p>One store at a time may have the directory open, in this process or another. The file system must be a local one
- * that honours a sync. Opening the first store of a process loads RocksDB's native library, which stays loaded, and
- * whose few background threads stay too.
+ * that honours a sync. Opening the first store of a process loads RocksDB's native library, which stays loaded, with
+ * its few background threads, until its class loader is collected.
  */
 public final class RocksDbStorage implements Storage {
     private final Path directory;
@@ -50,8 +52,7 @@ public final class RocksDbStorage implements Storage {
         Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
         try {
             DirectoryLock lock = Interrupts.shield(() -> {
-                Directories.makeDurably(directory.resolve("db"));
-                Directories.makeDurably(directory.resolve("votes"));
+                makeDirectories();
                 return DirectoryLock.acquire(directory);
             });
             try {
@@ -62,6 +63,18 @@ public final class RocksDbStorage implements Storage {
             }
         } catch (IOException e) {
             throw Failures.of("cannot open the ledger in", directory, e);
+        }
+    }
+
+    /** RocksDB makes its files by the process's umask, which a library cannot set; so the directories protect them. */
+    private void makeDirectories() throws IOException {
+        if (!Files.isDirectory(directory)) { // one that the host made may have other uses
+            Directories.makeDurably(directory);
+            OwnerOnlyFile.restrict(directory);
+        }
+        for (String name : List.of("db", "votes")) {
+            Directories.makeDurably(directory.resolve(name));
+            OwnerOnlyFile.restrict(directory.resolve(name));
         }
     }
 
