@@ -12,6 +12,7 @@ tests:
       - {series: 'tallystick_store_damaged_records', values: '0+0x9 3+0x10'}
       - {series: 'tallystick_versions_missing', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_clock_ahead_seconds', values: '0+0x9 -600+0x10'}
+      - {series: 'tallystick_gateway_certificate_warnings', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_projection_lag_seconds', values: '1+0x9 90+0x10'}
       - {series: 'tallystick_attachments_open_orders', values: '0+0x9 1+0x10'}
     promql_expr_test:
@@ -35,5 +36,6 @@ tests:
           - {value: 1, labels: '{alertname="TallystickStoreDamaged"}'}
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
           - {value: 1, labels: '{alertname="TallystickClockWrong"}'}
+          - {value: 1, labels: '{alertname="TallystickCertificateAtRisk"}'}
           - {value: 1, labels: '{alertname="TallystickDatabaseBehind"}'}
           - {value: 1, labels: '{alertname="TallystickAttachmentsBehind"}'}

@@ -41,6 +41,11 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "The clock differs from the ledger's time", runbook: "operating.md#the-clock-is-wrong"}
+      - alert: TallystickCertificateAtRisk
+        expr: tallystick_gateway_certificate_warnings > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "The gateway's certificate has not been renewed", runbook: "operating.md#the-certificate-ends"}
       - alert: TallystickDatabaseBehind
         expr: tallystick_projection_lag_seconds > 60
         for: 5m

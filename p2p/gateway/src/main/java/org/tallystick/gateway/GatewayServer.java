@@ -119,7 +119,7 @@ final class GatewayServer {
         channel.closeFuture().addListener(closed -> connections.remove(connection));
         channel.pipeline().addLast(connection.gate);
         settings.tls().ifPresent(context -> {
-            SSLEngine engine = context.createSSLEngine();
+            SSLEngine engine = context.get().createSSLEngine();
             engine.setUseClientMode(false);
             engine.setEnabledProtocols(new String[] {"TLSv1.3"});
             channel.pipeline().addLast(new SslHandler(engine, step -> handshake(connection.peer(), channel, step)));

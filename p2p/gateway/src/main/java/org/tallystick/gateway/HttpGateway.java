@@ -1,20 +1,16 @@
 package org.tallystick.gateway;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.KeyManagerFactory;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerService;
@@ -22,6 +18,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.LedgerException;
+import org.tallystick.spi.runtime.SystemRuntime;
 
 /**
  * HTTP, JSON, event streams and a web page for a node. Configure it on one thread, then pass it to {@link LedgerBuilder#service}.
@@ -40,7 +37,8 @@ public final class HttpGateway implements LedgerService {
     private final List<URI> addresses = new ArrayList<>();
     private final Set<String> origins = new HashSet<>();
     private final List<TrustedProxies.AddressRange> proxies = new ArrayList<>();
-    private Optional<SSLContext> tls = Optional.empty();
+    private Optional<Supplier<SSLContext>> tls = Optional.empty();
+    private volatile Optional<GatewayCertificate> certificate = Optional.empty();
     private GatewayLimits limits = GatewayLimits.DEFAULT;
     private Optional<WebApplication> application = Optional.empty();
     private volatile GatewayServer server;
@@ -59,26 +57,39 @@ public final class HttpGateway implements LedgerService {
         return new HttpGateway(host, port);
     }
 
-    /** Serves HTTPS with the certificate of a context. */
+    /** Serves HTTPS with the certificate of a context. Renewing it, and watching its expiry, is then up to the host. */
     public HttpGateway tls(SSLContext context) {
-        return configure(() -> tls = Optional.of(context));
+        Objects.requireNonNull(context, "context");
+        return configure(() -> {
+            tls = Optional.of(() -> context);
+            certificate = Optional.empty();
+        });
     }
 
     /**
-     * Serves HTTPS with the key and certificate of a PKCS #12 file, which is read now.
+     * Serves HTTPS with the key and certificate of a PKCS #12 file, which is read now and again each second. New connections
+     * get a renewed certificate; a file that cannot be used leaves the previous one in place. The node's health warns of that,
+     * and of an expiry from 14 days or a fifth of the lifetime before, whichever is shorter.
      *
-     * @throws LedgerException when it cannot be opened
+     * @param password is copied
+     * @throws LedgerException when it cannot be opened now
      */
     public HttpGateway tls(Path keyStore, char[] password) {
-        try {
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509", "SunJSSE");
-            keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
-            SSLContext context = SSLContext.getInstance("TLSv1.3", "SunJSSE");
-            context.init(keys.getKeyManagers(), new TrustManager[0], null);
-            return tls(context);
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new LedgerException("the key store " + keyStore + " cannot be opened: " + e.getMessage(), e);
-        }
+        char[] copy = password.clone();
+        return tls(keyStore, () -> copy);
+    }
+
+    /**
+     * The same as {@link #tls(Path, char[])} for a password that can change with the file.
+     *
+     * @param password is asked now, and on a thread of the gateway when the file has changed; it may throw
+     */
+    public HttpGateway tls(Path keyStore, Supplier<char[]> password) {
+        GatewayCertificate opened = GatewayCertificate.open(keyStore, password, SystemRuntime.CLOCK);
+        return configure(() -> {
+            tls = Optional.of(opened);
+            certificate = Optional.of(opened);
+        });
     }
 
     /**
@@ -179,23 +190,32 @@ public final class HttpGateway implements LedgerService {
                                 limits,
                                 application))
                 .start());
+        certificate.ifPresent(used -> used.watch("tallystick-" + ledger.nodeId().shortHex() + "-gateway"));
     }
 
-    /** Says when the connections, streams or memory of the gateway have been full in the last minute. */
+    /**
+     * Says when the connections, streams or memory of the gateway have been full in the last minute, and when its certificate
+     * needs attention.
+     */
     @Override
     public List<String> warnings() {
-        return server == null ? List.of() : server.places.warnings();
+        List<String> all = new ArrayList<>(server == null ? List.of() : server.places.warnings());
+        certificate.ifPresent(used -> all.addAll(used.warnings()));
+        return all;
     }
 
-    /** The places in use and the refusals, by tier; {@code ledger-core/docs/monitor.md} names them. */
+    /** The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/monitor.md} names them. */
     @Override
     public List<Metrics.Series> metrics() {
-        return server == null ? List.of() : server.places.metrics();
+        List<Metrics.Series> all = new ArrayList<>(server == null ? List.of() : server.places.metrics());
+        certificate.ifPresent(used -> all.addAll(used.metrics()));
+        return all;
     }
 
     /** Closes all connections. A transaction that was submitted may still become final. */
     @Override
     public synchronized void close() {
+        certificate.ifPresent(GatewayCertificate::close);
         if (server != null) {
             server.close();
         }
@@ -203,7 +223,7 @@ public final class HttpGateway implements LedgerService {
 
     record GatewaySettings(
             InetSocketAddress local,
-            Optional<SSLContext> tls,
+            Optional<Supplier<SSLContext>> tls,
             List<URI> addresses,
             Set<String> origins,
             TrustedProxies proxies,
