@@ -7,7 +7,7 @@ java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 needs() {
     command -v "$1" >/dev/null 2>&1 || {
         echo "There is no $1 command; install a JDK, 17 or later, and Maven, 3.8 or later." >&2
-        exit 3
+        exit "${status_without_tools:-3}"
     }
 }
 needs "$java"

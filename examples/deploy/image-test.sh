@@ -34,10 +34,10 @@ timeout 300 unshare --mount --net --pid --kill-child sh -euc '
     $t init Fryslân
     $t join /tmp/genesis.json "$($t found trial /data/card.json --out /tmp/genesis.json | tail -n 1)"
     $t run &
-    $t status --wait || [ $? = 9 ]
+    $t status --wait
     $t propose call members AdmitOrganisation name=second
     $t backup /tmp/backup
-    kill $! && wait
+    kill $! && wait $!
     $t verify'
 [ "$megabytes" -le 180 ] || { echo "FAILED: the image has $megabytes MB, above 180"; exit 1; }
 echo "PASSED: the image has $megabytes MB, and its node runs as $ACCOUNT"

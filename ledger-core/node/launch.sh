@@ -1,9 +1,35 @@
 # Starts the program, given java and classpath. JAVA_OPTS adds options of the JVM.
 # shellcheck shell=sh disable=SC2086,SC2154
-case " $* " in
-*" run "*) tuning="-XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError" ;;
-*) tuning="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off" ;;
-esac
-exec "$java" $tuning --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.showDateTime=true \
+
+# Java decodes arguments and file names by the locale, and cron and systemd give it none.
+export LC_ALL=C.UTF-8
+umask 077
+
+# Java would give the number of a closed stream to one of its own files. Writing to a closed standard output still fails.
+true 3>&2 || exec 2>/dev/null
+{ true 3>&1; } 2>/dev/null || exec 1</dev/null
+{ true 3<&0; } 2>/dev/null || exec 0</dev/null
+
+subcommand='' previous=''
+for word in "$@"; do
+    case $previous in
+    -d | --directory) word='' ;;
+    *) case $word in -*) ;; *) subcommand=$word && break ;; esac ;;
+    esac
+    previous=$word
+done
+
+if [ "$subcommand" = run ]; then
+    # Never add ExitOnOutOfMemoryError: one call or query that asks for a huge array would end every node.
+    tuning="-XX:MaxRAMPercentage=50"
+    trap '' HUP USR1 # also while Java starts
+else
+    tuning="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+fi
+
+# Standard output is for the result alone, so the JVM's own messages go to standard error.
+set -f
+exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr \
+    --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.showDateTime=true \
     -Dorg.slf4j.simpleLogger.dateTimeFormat="yyyy-MM-dd'T'HH:mm:ssXXX" -Dorg.slf4j.simpleLogger.showShortLogName=true \
     ${JAVA_OPTS:-} -cp "$classpath" org.tallystick.node.cli.Tallystick "$@"

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.codec.JsonText;
+import org.tallystick.gateway.HttpGateway;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
@@ -59,6 +61,18 @@ class DeployFilesIT {
                 .getData()
                 .keySet()
                 .forEach(name -> assertThat(Setting.values()).anyMatch(one -> name.equals("TALLYSTICK_" + one)));
+    }
+
+    @Test
+    void systemdFindsNothingWrongWithTheUnit(@TempDir Path directory) throws Exception {
+        String unit = Files.readString(DEPLOY.resolve("tallystick.service"))
+                .replace("/usr/local/bin/tallystick", "/bin/true");
+        Path file = Files.writeString(directory.resolve("tallystick.service"), unit);
+        Process check = new ProcessBuilder("systemd-analyze", "verify", file.toString())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(check.inputReader(StandardCharsets.UTF_8).lines()).noneMatch(line -> line.contains("tallystick"));
+        assertThat(check.waitFor()).isZero();
     }
 
     record Compose(Map<String, ComposeService> services, Map<String, Object> volumes) {}
@@ -113,7 +127,15 @@ class DeployFilesIT {
                 "promtool", "test", "rules", DEPLOY.resolve("alerts.test.yaml").toString()));
         List<Metrics.Series> real;
         InMemoryAttachments attachments = new InMemoryAttachments();
+        String keytool = System.getProperty("java.home") + "/bin/keytool";
+        Programs.run(new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "\"$0\" -genkeypair -keyalg EC -dname CN=test -keystore tls.p12 -storepass secret",
+                        keytool)
+                .directory(directory.toFile()));
         try (Ledger ledger = Town.node(directory)
+                .service(HttpGateway.listen("127.0.0.1", 0).tls(directory.resolve("tls.p12"), "secret".toCharArray()))
                 .attachments(attachments, attachments)
                 .service(SqlProjection.embedded(directory))
                 .open()) {

@@ -91,8 +91,11 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         return path(Setting.DIRECTORY).resolve(name);
     }
 
-    /** The first line of the file that a setting names. */
+    /** The first line of the file that a setting names, as it is now. */
     public char[] secret(Setting setting) {
+        if (Files.exists(path(setting)) && !Files.isRegularFile(path(setting))) {
+            throw wrong(setting, path(setting) + " must be a regular file, not a pipe or device: it is read often");
+        }
         try {
             return Files.readString(path(setting))
                     .lines()
@@ -176,7 +179,9 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     /** Makes the directory, a random passphrase and the keys of node and account, as far as they are missing. */
     public Identity createKeys() {
         try {
-            Files.createDirectories(path(Setting.DIRECTORY));
+            if (!Files.isDirectory(path(Setting.DIRECTORY))) {
+                OwnerOnlyFile.directory(path(Setting.DIRECTORY));
+            }
             if (!Files.exists(path(Setting.PASSPHRASE_FILE)) && !Files.exists(path(Setting.KEYS))) {
                 byte[] random = new byte[24];
                 JdkProvider.random().nextBytes(random);
@@ -245,7 +250,7 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         return Optional.of(
                 text(Setting.GATEWAY_KEY_STORE).isEmpty()
                         ? gateway
-                        : gateway.tls(path(Setting.GATEWAY_KEY_STORE), secret(Setting.GATEWAY_PASSWORD_FILE)));
+                        : gateway.tls(path(Setting.GATEWAY_KEY_STORE), () -> secret(Setting.GATEWAY_PASSWORD_FILE)));
     }
 
     /** A node with its contracts and without services. In development this founds its ledger, once. */

@@ -1,23 +1,29 @@
 package org.tallystick.node.cli;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.JsonNode;
@@ -27,11 +33,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
-/** Carries command lines to a running node, through a socket file that only the node's user can reach. */
+/**
+ * Carries command lines to a running node, through a socket file that only the node's user can reach. The node greets with one
+ * byte when it has room, and only then is the command sent: so a caller that gives up on a frozen node knows that nothing was
+ * done.
+ */
 final class ControlSocket {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
     private static final int MAX_COMMANDS = 16;
-    private static final int MAX_REQUEST = 1 << 20;
+    private static final int MAX_REQUEST = 4 << 20;
+    private static final int MAX_FILE_NAME = 4_096;
+    private static final Duration GREETING = Duration.ofSeconds(30);
+    private static final long RETRY_MS = 100;
 
     private ControlSocket() {}
 
@@ -57,8 +70,10 @@ final class ControlSocket {
         Semaphore room = new Semaphore(MAX_COMMANDS);
         while (server.isOpen()) {
             try {
+                if (!room.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
+                    continue;
+                }
                 SocketChannel client = server.accept();
-                room.acquire();
                 Thread thread = new Thread(
                         () -> {
                             try {
@@ -70,7 +85,10 @@ final class ControlSocket {
                         "tallystick-command");
                 thread.setDaemon(true);
                 thread.start();
-            } catch (IOException e) { // as when file descriptors are short; the node goes on
+            } catch (ClosedChannelException e) {
+                return;
+            } catch (IOException | OutOfMemoryError e) { // file descriptors or memory are short; the node goes on
+                room.release();
                 LOG.warn("no command can be accepted: {}", e.toString());
                 TimeUnit.SECONDS.sleep(1);
             }
@@ -79,12 +97,20 @@ final class ControlSocket {
 
     private static void answer(SocketChannel client, RunningNode node) {
         try (client) {
-            List<?> words = (List<?>) JsonText.valueOf(
-                    JsonText.parse(Channels.newInputStream(client).readNBytes(MAX_REQUEST)));
+            client.write(ByteBuffer.allocate(1));
+            List<JsonNode> request = JsonText.parse(
+                            Channels.newInputStream(client).readNBytes(MAX_REQUEST))
+                    .list(3);
+            Map<String, String> identities = new HashMap<>();
+            ((List<?>) JsonText.valueOf(request.get(1)))
+                    .stream()
+                            .map(pair -> (List<?>) pair)
+                            .forEach(pair -> identities.put((String) pair.get(0), (String) pair.get(1)));
+            CallerFiles files = new CallerFiles(Path.of(request.get(0).text()), identities);
+            String[] words = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
-            int code = new Tallystick(Path.of((String) words.get(0)), Map.of(), out, err, Optional.of(node))
-                    .execute(words.stream().skip(1).toArray(String[]::new));
+            int code = new Tallystick(files, Map.of(), out, err, Optional.of(node)).execute(words);
             write(client, List.of(code, out, err));
         } catch (IOException | MalformedException e) {
             LOG.debug("a command was broken off", e);
@@ -96,27 +122,51 @@ final class ControlSocket {
         channel.shutdownOutput();
     }
 
-    /** With {@code --wait}, a node that is still starting gets half a minute. */
-    private static SocketChannel connect(NodeSettings settings, boolean patient) throws InterruptedException {
-        for (int attempt = 0; ; attempt++) {
+    private static SocketChannel connect(NodeSettings settings, Duration patience) throws InterruptedException {
+        long began = System.nanoTime();
+        while (true) {
             try {
-                return SocketChannel.open(address(settings));
+                return greeted(SocketChannel.open(address(settings)));
             } catch (IOException e) {
-                if (!patient || attempt == 300) {
+                if (System.nanoTime() - began >= patience.toNanos()) {
                     throw Exit.NOT_READY.because("no node of this user runs in " + settings.path(Setting.DIRECTORY)
                             + "; start it with tallystick run, or name its directory with -d");
                 }
-                TimeUnit.MILLISECONDS.sleep(100);
+                TimeUnit.MILLISECONDS.sleep(RETRY_MS);
             }
         }
     }
 
-    static int send(NodeSettings settings, Path workingDirectory, List<String> words, Writer out, Writer err)
+    private static SocketChannel greeted(SocketChannel node) throws IOException {
+        try {
+            try (Selector selector = Selector.open()) {
+                node.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+                if (selector.select(GREETING.toMillis()) == 0) {
+                    throw Exit.NOT_READY.because(
+                            "the node is frozen, or busy with " + MAX_COMMANDS + " other commands; nothing was sent");
+                }
+            }
+            node.configureBlocking(true);
+            if (node.read(ByteBuffer.allocate(1)) < 0) {
+                throw new EOFException("the node has stopped");
+            }
+            return node;
+        } catch (IOException | RuntimeException e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    /** Has the node run a command line; writes its output here, and returns its exit code. */
+    static int send(
+            NodeSettings settings, Duration patience, CallerFiles files, List<String> words, Writer out, Writer err)
             throws InterruptedException {
-        try (SocketChannel node = connect(settings, words.contains("--wait"))) {
-            write(
-                    node,
-                    Stream.concat(Stream.of(workingDirectory), words.stream()).toList());
+        words.stream().filter(word -> word.length() <= MAX_FILE_NAME).forEach(files::note);
+        List<List<String>> identities = files.identities().entrySet().stream()
+                .map(file -> List.of(file.getKey(), file.getValue()))
+                .toList();
+        try (SocketChannel node = connect(settings, patience)) {
+            write(node, List.of(files.workingDirectory(), identities, words));
             List<JsonNode> answer =
                     JsonText.parse(Channels.newInputStream(node).readAllBytes()).list(3);
             out.write(answer.get(1).text());

@@ -1,5 +1,7 @@
 package org.tallystick.node.cli;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -11,14 +13,16 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.KeyFileException;
+import org.tallystick.model.LedgerException;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
 
-/** The exit codes, in order from 0. */
+/** The exit codes, in order from 0. Code 1 says nothing about the ledger, as Java itself ends with it when it fails. */
 enum Exit {
     OK("done"),
-    REJECTED("the ledger rejected or reverted it"),
+    FAILED("Java, the program or its node failed; a restart may help"),
     USAGE("a wrong command, setting or file"),
     KEYS("a key file cannot be opened, as with a wrong passphrase"),
     OTHER_LEDGER("a genesis, store or backup of another ledger"),
@@ -27,7 +31,9 @@ enum Exit {
     DAMAGED("a store or backup is damaged, or the disk fails"),
     NOT_READY("the node does not run, or calls cannot become final"),
     ATTENTION("the ledger works, but something needs attention"),
-    UNKNOWN("the outcome is not known; look before you repeat it");
+    UNKNOWN("the outcome is not known; look before you repeat it"),
+    REJECTED("the ledger rejected or reverted it"),
+    OUTPUT_LOST("done, but the output could not be written");
 
     final String meaning;
 
@@ -58,9 +64,19 @@ enum Exit {
             return USAGE.because(file.getFile()
                     + (fault instanceof NoSuchFileException
                             ? " does not exist"
-                            : fault instanceof FileAlreadyExistsException ? " exists already" : " cannot be used"));
+                            : fault instanceof FileAlreadyExistsException
+                                    ? " exists already"
+                                    : " cannot be used" + why(file)));
+        } else if (kind(fault) == FAILED) {
+            return FAILED.because(fault.toString());
         }
         return kind(fault).because(Objects.requireNonNullElse(fault.getMessage(), fault.toString()));
+    }
+
+    private static String why(FileSystemException fault) {
+        return fault instanceof AccessDeniedException
+                ? ": permission denied"
+                : fault.getReason() == null ? "" : ": " + fault.getReason();
     }
 
     private static Exit kind(Throwable fault) {
@@ -76,7 +92,22 @@ enum Exit {
             return NOT_READY;
         } else if (fault instanceof RevertedException) {
             return REJECTED;
+        } else if (fault instanceof KeyFileException) {
+            return KEYS;
+        } else if (fault instanceof TransportException) {
+            return IN_USE;
+        } else if (isFailingDisk(fault) || isFailingDisk(fault.getCause())) {
+            return DAMAGED;
         }
-        return fault instanceof KeyFileException ? KEYS : fault instanceof TransportException ? IN_USE : USAGE;
+        boolean isOfInput = fault instanceof LedgerException
+                || fault instanceof MalformedException
+                || fault instanceof IOException
+                || fault instanceof IllegalArgumentException;
+        return isOfInput ? USAGE : FAILED;
+    }
+
+    /** The JDK reports a wrong name or a missing right by a subclass, and a failed read or write by the class itself. */
+    private static boolean isFailingDisk(Throwable fault) {
+        return fault != null && fault.getClass() == IOException.class && !"Is a directory".equals(fault.getMessage());
     }
 }

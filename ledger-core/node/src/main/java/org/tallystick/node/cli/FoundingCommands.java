@@ -177,7 +177,7 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            NodeSettings settings = program.settings();
+            NodeSettings settings = program.settingsAsOwner();
             new NodeSettings("--", Map.of(Setting.PEERS, peers)).transport();
             Genesis genesis = GenesisFile.load(file);
             if (!GenesisCodec.chainId(genesis).toHex().equalsIgnoreCase(id)) {

@@ -3,7 +3,6 @@ package org.tallystick.node.cli;
 import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,8 +68,8 @@ final class GovernanceCommands {
         @Option(names = "--dry-run", description = "Only show what it would change.")
         private boolean dryRun;
 
-        @Option(names = "--relative-to", hidden = true, defaultValue = ".")
-        private Path workingDirectory;
+        @CommandLine.ParentCommand
+        private Tallystick program;
 
         @Parameters(arity = "1..*", paramLabel = "CHANGE", description = "One of those below.")
         private List<String> words;
@@ -156,7 +155,7 @@ final class GovernanceCommands {
         }
 
         private MemberCard card() throws IOException {
-            return MemberCard.read(workingDirectory.resolve(words.get(words.size() - 1)));
+            return MemberCard.read(program.file(words.get(words.size() - 1)));
         }
     }
 

@@ -1,18 +1,20 @@
 package org.tallystick.node.cli;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.contract.Contract;
@@ -36,13 +38,18 @@ final class RunCommand implements Local {
     @Override
     public Reply run(Tallystick program) throws Exception {
         Logger log = LoggerFactory.getLogger(RunCommand.class);
-        NodeSettings settings = program.settings();
+        CompletableFuture<Reply> end = new CompletableFuture<>();
+        program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
+        NodeSettings settings = program.settingsAsOwner();
         List<Contract<?>> contracts = ContractJars.load(settings.path(Setting.CONTRACTS));
         AtomicReference<String> told = new AtomicReference<>();
         LedgerBuilder builder = settings.builder(contracts).onHealthChange(health -> {
             String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news
             if (!kind.equals(told.getAndSet(kind))) {
                 log.info("{}", health.describe());
+            }
+            if (health instanceof Health.Failed && health.needsRestart()) { // which is up to the service manager
+                end.completeExceptionally(Exit.FAILED.because(health.describe()));
             }
         });
         if (settings.flag(Setting.PROJECTION)) {
@@ -52,7 +59,7 @@ final class RunCommand implements Local {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (Ledger ledger = builder.open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(ledger::close));
+            end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings, contracts);
             timer.scheduleWithFixedDelay(() -> announceReadiness(node, log), 1, 2, TimeUnit.SECONDS);
             timer.scheduleWithFixedDelay(new DelayedDecisions(node, log), 1, 2, TimeUnit.SECONDS);
@@ -65,9 +72,17 @@ final class RunCommand implements Local {
                     "page",
                     page.orElse(null)));
             ControlSocket.serve(control, node);
-            return Reply.ok("The node has stopped.");
+            return end.join();
         } finally {
             timer.shutdownNow();
+        }
+    }
+
+    private static void close(ServerSocketChannel control, Logger log) {
+        try {
+            control.close();
+        } catch (IOException e) {
+            log.warn("the socket for commands cannot be closed", e);
         }
     }
 
@@ -75,16 +90,7 @@ final class RunCommand implements Local {
         if (settings.text(Setting.DATABASE_URL).isEmpty()) {
             return SqlProjection.embedded(settings.path(Setting.DIRECTORY));
         }
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        try {
-            source.setURL(settings.text(Setting.DATABASE_URL));
-        } catch (IllegalArgumentException e) {
-            throw settings.wrong(Setting.DATABASE_URL, "expected jdbc:postgresql://HOST/DATABASE?user=USER");
-        }
-        if (!settings.text(Setting.DATABASE_PASSWORD_FILE).isEmpty()) {
-            source.setPassword(new String(settings.secret(Setting.DATABASE_PASSWORD_FILE)));
-        }
-        return SqlProjection.into(source);
+        return SqlProjection.into(PostgresSource.of(settings));
     }
 
     /** A validator that the governors have approved takes its seat by stating that it has caught up. */
@@ -106,7 +112,7 @@ final class RunCommand implements Local {
                         .resultOrThrow();
                 announcedUntil = ledger.now().plusSeconds(300);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // else the timer would not try again
             log.warn("this node cannot state that it is ready to validate: {}", e.getMessage());
         }
     }

@@ -2,6 +2,7 @@ package org.tallystick.node.cli;
 
 import static org.tallystick.codec.JsonText.object;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,7 @@ import java.util.stream.Collectors;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.api.Projection;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import picocli.CommandLine.Command;
@@ -16,16 +18,65 @@ import picocli.CommandLine.Option;
 
 @Command(name = "status", description = "Say whether the ledger works here, and if not, what to do.")
 final class StatusCommand implements Remote {
-    @Option(names = "--wait", description = "First wait up to a minute until calls can become final.")
+    /** Validators learn of one another from messages that come once a second, so some are missed at first. */
+    private static final Duration INTRODUCTIONS = Duration.ofSeconds(3);
+
+    private static final long POLL_MS = 100;
+
+    @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
     private boolean waits;
 
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "For --wait. Default: 60.")
+    private int timeout = 60;
+
     @Override
-    public Reply run(RunningNode node) {
+    public Duration patience() {
+        return Duration.ofSeconds(waits ? timeout : 0);
+    }
+
+    /** Waits while the health can be expected to improve by itself. */
+    private void await(Ledger ledger) throws InterruptedException {
+        long began = System.nanoTime();
+        long runningSince = began;
+        while (System.nanoTime() - began < patience().toNanos()) {
+            Health health = ledger.health();
+            if (health instanceof Health.Running running) {
+                boolean isEarly = System.nanoTime() - runningSince < INTRODUCTIONS.toNanos();
+                if (!catchesUp(running) && !(isEarly && !running.missing().isEmpty())) {
+                    return;
+                }
+            } else if (health.isLive()) {
+                runningSince = System.nanoTime();
+            } else {
+                return;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        }
+    }
+
+    private static boolean catchesUp(Health.Running running) {
+        return running.projection().filter(lag -> lag.problem().isEmpty()).isPresent();
+    }
+
+    private static long projectedHeight(Metrics metrics) {
+        return metrics.head().height()
+                - metrics.projection().map(Projection.Lag::blocks).orElse(0L);
+    }
+
+    /** A database that is behind needs no attention if it has been seen to advance. */
+    static Exit verdict(Health health, boolean databaseAdvanced) {
+        if (!(health instanceof Health.Running running)) {
+            return Exit.NOT_READY;
+        }
+        int harmless = databaseAdvanced && catchesUp(running) ? 1 : 0;
+        return running.warnings().size() > harmless ? Exit.ATTENTION : Exit.OK;
+    }
+
+    @Override
+    public Reply run(RunningNode node) throws InterruptedException {
         Ledger ledger = node.ledger();
-        ledger.ready()
-                .completeOnTimeout(null, waits ? 60 : 0, TimeUnit.SECONDS)
-                .exceptionally(failed -> null)
-                .join();
+        long projectedBefore = projectedHeight(ledger.operations().metrics());
+        await(ledger);
         Metrics now = ledger.operations().metrics();
         Health health = now.health();
         Map<String, Object> validators = new LinkedHashMap<>();
@@ -38,9 +89,7 @@ final class StatusCommand implements Remote {
                 + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch() + "\nValidators: "
                 + line(validators) + "\nContracts:  " + line(versions);
         return new Reply(
-                health instanceof Health.Running running
-                        ? running.warnings().isEmpty() ? Exit.OK : Exit.ATTENTION
-                        : Exit.NOT_READY,
+                verdict(health, projectedHeight(now) > projectedBefore),
                 text,
                 object(
                         "state",

@@ -5,6 +5,7 @@ import static org.tallystick.codec.JsonText.object;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
@@ -71,16 +72,19 @@ final class StoreCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            NodeSettings settings = program.settings();
+            NodeSettings settings = program.settingsAsOwner();
             Genesis genesis = settings.genesis();
             Path store = settings.storage().directory();
             if (Files.exists(store)) {
                 throw Exit.IN_USE.because(store + " exists; stop the node and move it away first");
             }
+            if (!Files.exists(file)) {
+                throw new NoSuchFileException(file.toString());
+            }
             Path draft =
                     Files.createTempDirectory(store.getParent(), "restoring-"); // so that a bad backup leaves no store
             try {
-                LedgerStores.restore(file.toRealPath(), RocksDbStorage.at(draft.resolve("store")), genesis);
+                LedgerStores.restore(file, RocksDbStorage.at(draft.resolve("store")), genesis);
                 Files.move(draft.resolve("store"), store);
             } finally {
                 try (Stream<Path> left = Files.walk(draft)) {
@@ -100,7 +104,7 @@ final class StoreCommands {
     static final class Verify implements Local {
         @Override
         public Reply run(Tallystick program) throws IOException {
-            NodeSettings settings = program.settings();
+            NodeSettings settings = program.settingsAsOwner();
             StoreReport report = LedgerStores.verify(
                     RocksDbStorage.at(settings.storage().directory().toRealPath()), settings.genesis(), true);
             return findings(

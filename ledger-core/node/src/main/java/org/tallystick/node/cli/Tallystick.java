@@ -2,14 +2,20 @@ package org.tallystick.node.cli;
 
 import static org.tallystick.codec.JsonText.object;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -18,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.JsonText;
 import org.tallystick.node.NodeSettings;
@@ -58,6 +65,7 @@ import picocli.CommandLine.ScopeType;
         })
 public final class Tallystick {
     static final String FILE = "tallystick.properties";
+    private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
 
     @Option(
             names = {"-d", "--directory"},
@@ -76,11 +84,12 @@ public final class Tallystick {
             description = "Show this help.")
     boolean help;
 
-    private final Path workingDirectory;
+    private final CallerFiles files;
     private final Map<String, String> environment;
     private final PrintWriter out;
     private final PrintWriter err;
     private final Optional<RunningNode> node;
+    private Consumer<Runnable> process = stop -> {};
 
     /** A command that runs where it was typed. */
     interface Local {
@@ -90,6 +99,11 @@ public final class Tallystick {
     /** A command that runs in the node's process. */
     interface Remote {
         Reply run(RunningNode node) throws Exception;
+
+        /** How long to wait for a node that is still starting. */
+        default Duration patience() {
+            return Duration.ZERO;
+        }
     }
 
     /** What a command says to people and to programs. */
@@ -99,13 +113,8 @@ public final class Tallystick {
         }
     }
 
-    Tallystick(
-            Path workingDirectory,
-            Map<String, String> environment,
-            Writer out,
-            Writer err,
-            Optional<RunningNode> node) {
-        this.workingDirectory = workingDirectory;
+    Tallystick(CallerFiles files, Map<String, String> environment, Writer out, Writer err, Optional<RunningNode> node) {
+        this.files = files;
         this.environment = environment;
         this.out = new PrintWriter(out, true);
         this.err = new PrintWriter(err, true);
@@ -113,19 +122,47 @@ public final class Tallystick {
     }
 
     /** Runs a command, and ends the process with its exit code. */
-    public static void main(String[] words) {
-        System.exit(new Tallystick(
-                        Path.of("").toAbsolutePath(),
-                        System.getenv(),
-                        new OutputStreamWriter(System.out, StandardCharsets.UTF_8),
-                        new OutputStreamWriter(System.err, StandardCharsets.UTF_8),
-                        Optional.empty())
-                .execute(words));
+    public static void main(String[] words) throws InterruptedException {
+        StandardStream out = new StandardStream(new FileOutputStream(FileDescriptor.out));
+        StandardStream err = new StandardStream(new FileOutputStream(FileDescriptor.err));
+        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
+        System.setOut(System.err); // what a library or a contract prints is no part of the result
+        Tallystick program = new Tallystick(
+                CallerFiles.in(Path.of("").toAbsolutePath()),
+                System.getenv(),
+                new OutputStreamWriter(out, StandardCharsets.UTF_8),
+                new OutputStreamWriter(err, StandardCharsets.UTF_8),
+                Optional.empty());
+        program.process = stop -> {
+            out.detach();
+            err.detach();
+            Signals.ignoreHangUps();
+            Signals.onStop(stop);
+        };
+        int code = program.execute(words);
+        out.drain(LAST_OUTPUT);
+        err.drain(LAST_OUTPUT);
+        System.exit(code);
     }
 
+    /** Makes this process that of a node: no reader of its output can block it, and only a signal to stop ends it. */
+    void serveUntil(Runnable stop) {
+        process.accept(stop);
+    }
+
+    /** Runs a command line, and returns its exit code. */
     int execute(String... words) {
+        int code = dispatch(words);
+        if (out.checkError() && code == Exit.OK.ordinal()) {
+            err.println("tallystick: the command was carried out, but its output could not be written");
+            return Exit.OUTPUT_LOST.ordinal();
+        }
+        return code;
+    }
+
+    private int dispatch(String[] words) {
         CommandLine line = new CommandLine(this)
-                .registerConverter(Path.class, workingDirectory::resolve)
+                .registerConverter(Path.class, files::resolve)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
                 .setOut(out)
@@ -136,6 +173,7 @@ public final class Tallystick {
         line.getCommandSpec().usageMessage().exitCodeList(codes);
 
         try {
+            requireIntact(words);
             CommandLine.ParseResult parsed = line.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
             if (CommandLine.printHelpIfRequested(parsed)) {
                 return 0;
@@ -145,20 +183,39 @@ public final class Tallystick {
             if (command instanceof Remote remote) {
                 return node.isPresent()
                         ? say(remote.run(node.get()))
-                        : ControlSocket.send(settings(), workingDirectory, List.of(words), out, err);
+                        : ControlSocket.send(settings(), remote.patience(), files, List.of(words), out, err);
             }
             return command instanceof Local local && node.isEmpty()
                     ? say(local.run(this))
                     : line.getExecutionStrategy().execute(parsed);
         } catch (CommandLine.ParameterException e) {
+            if (e.getCause() instanceof Exit.CommandFailure ofFile) {
+                return fail(ofFile);
+            }
             return fail(Exit.USAGE.because(e.getMessage() + "; see "
                     + e.getCommandLine().getCommandSpec().qualifiedName() + " --help"));
-        } catch (Exception e) {
+        } catch (Exception | LinkageError | VirtualMachineError e) {
             return fail(Exit.of(e));
         } finally {
             out.flush();
             err.flush();
         }
+    }
+
+    private void requireIntact(String[] words) {
+        for (int i = 0; i < words.length; i++) {
+            Arguments.requireIntact("argument " + (i + 1), words[i]);
+        }
+        environment.forEach((name, value) -> {
+            if (name.startsWith("TALLYSTICK_")) {
+                Arguments.requireIntact("the variable " + name, value);
+            }
+        });
+    }
+
+    /** The file that a word of the command line names. Options and parameters of the type {@link Path} need no call. */
+    Path file(String word) {
+        return files.resolve(word);
     }
 
     int say(Reply reply) {
@@ -183,11 +240,14 @@ public final class Tallystick {
     NodeSettings settings() throws IOException {
         Path home = directory != null
                 ? directory
-                : workingDirectory.resolve(
-                        environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
+                : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
         Properties file = new Properties();
-        if (Files.exists(home.resolve(FILE))) {
-            file.load(new StringReader(Files.readString(home.resolve(FILE))));
+        try {
+            file.load(new StringReader(Files.readString(home.resolve(FILE)).replaceFirst("^\\uFEFF", "")));
+        } catch (NoSuchFileException e) {
+            file.clear(); // the environment and the presets are enough; a file that cannot be read is an error
+        } catch (CharacterCodingException e) {
+            throw Exit.USAGE.because(home.resolve(FILE) + " is not valid UTF-8; convert it, as with iconv");
         }
         Map<Setting, String> given = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {
@@ -201,6 +261,20 @@ public final class Tallystick {
         }
         given.put(Setting.DIRECTORY, home.toString());
         return new NodeSettings("the setting ", given);
+    }
+
+    /** The settings for a command that writes into the node's directory. Files that root made there would lock the node out. */
+    NodeSettings settingsAsOwner() throws IOException {
+        NodeSettings settings = settings();
+        Path keys = settings.path(Setting.KEYS);
+        if (System.getProperty("user.name").equals("root") && Files.exists(keys)) {
+            String owner = Files.getOwner(keys).getName();
+            if (!owner.equals("root")) {
+                throw Exit.USAGE.because(keys + " belongs to " + owner + ", who could not use files that root makes;"
+                        + " run this command as that user");
+            }
+        }
+        return settings;
     }
 
     @Command(name = "completion", description = "For bash and zsh: source <(tallystick completion)")

@@ -39,7 +39,7 @@ abstract class Terminal {
     Typed type(String node, String command) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = new Tallystick(directory, environment, out, err, Optional.empty())
+        int code = new Tallystick(CallerFiles.in(directory), environment, out, err, Optional.empty())
                 .execute(("-d " + node + " " + command).split(" "));
         return new Typed(
                 Exit.values()[code], out.toString().strip(), err.toString().strip());
@@ -115,8 +115,7 @@ abstract class Terminal {
 
     /** Compiles a counter that adds its version, and puts its jar into the contracts of nodes. */
     void install(int version, String without, String... into) throws IOException {
-        Path classes = Files.createTempDirectory(directory, "classes");
-        Path source = Files.writeString(classes.resolve("Counter" + version + ".java"), """
+        String code = """
             import org.tallystick.contract.*;
             public class Counter# extends RecordContract {
                 public record Add(long times) implements Call<Long> {}
@@ -132,7 +131,14 @@ abstract class Terminal {
                 }
             }
             class Step# { static long of(long times) { return # * times; } }
-            """.replace("#", "" + version));
+            """.replace("#", "" + version);
+        install("Counter" + version, code, without, into);
+    }
+
+    /** Compiles a class, and puts its jar, without one class if that is named, into the contracts of nodes. */
+    void install(String name, String code, String without, String... into) throws IOException {
+        Path classes = Files.createTempDirectory(directory, "classes");
+        Path source = Files.writeString(classes.resolve(name + ".java"), code);
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(
                                 null,
@@ -152,7 +158,7 @@ abstract class Terminal {
                             System.err,
                             "cf",
                             directory
-                                    .resolve(node + "/contracts/counter" + version + ".jar")
+                                    .resolve(node + "/contracts/" + name + ".jar")
                                     .toString(),
                             "-C",
                             classes.toString(),

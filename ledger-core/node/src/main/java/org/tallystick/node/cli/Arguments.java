@@ -1,0 +1,35 @@
+package org.tallystick.node.cli;
+
+import java.util.Locale;
+
+/**
+ * Rejects text that was damaged on its way into the process. Java decodes arguments, the environment and file names by the
+ * locale, and silently replaces the bytes that do not fit; a call would then sign what was never typed.
+ */
+final class Arguments {
+    private static final char REPLACEMENT = 0xFFFD;
+
+    private Arguments() {}
+
+    /**
+     * Throws unless the text is what the caller wrote in UTF-8.
+     *
+     * @param what names the text in the message, which does not repeat it: a variable can hold a password
+     */
+    static void requireIntact(String what, String text) {
+        requireIntact(what, text, System.getProperty("sun.jnu.encoding", "UTF-8"));
+    }
+
+    static void requireIntact(String what, String text, String encoding) {
+        boolean isAscii = text.chars().allMatch(c -> c < 0x80);
+        if (!isAscii && !encoding.toUpperCase(Locale.ROOT).equals("UTF-8")) {
+            throw Exit.USAGE.because(what + " has characters that Java read as " + encoding
+                    + "; nothing was done. Set LC_ALL to a UTF-8 locale that is installed, such as C.UTF-8");
+        } else if (text.indexOf(REPLACEMENT) >= 0) {
+            throw Exit.USAGE.because(what + " is not valid UTF-8; nothing was done. Convert it, as with iconv");
+        } else if (text.endsWith("\r")) {
+            throw Exit.USAGE.because(
+                    what + " ends with a carriage return; nothing was done. Give the script or file Unix line endings");
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The files that a command line names, as the process in which it was typed sees them.
+ *
+ * <p>The node opens these files, and a name can mean another file there: {@code /dev/stdin}, {@code /dev/fd/63}, a private
+ * {@code /tmp} under systemd, any path in another container. The node would then sign another card, or report a backup that
+ * the caller cannot find. So both sides identify each file, and the node uses it only if they agree.
+ *
+ * @param workingDirectory the caller's
+ * @param identities of the files, by their names in the command line
+ */
+record CallerFiles(Path workingDirectory, Map<String, String> identities) {
+    /** For a command line that was typed in this process. */
+    static CallerFiles in(Path workingDirectory) {
+        return new CallerFiles(workingDirectory, new HashMap<>());
+    }
+
+    /** Records what a word would name as a file. */
+    void note(String word) {
+        identities.computeIfAbsent(word, name -> identify(workingDirectory.resolve(name)));
+    }
+
+    /** The file of a name; throws if the name is empty, or means another file here than where it was typed. */
+    Path resolve(String name) {
+        if (name.isEmpty()) { // as from a variable that is not set; it would mean the working directory
+            throw Exit.USAGE.because("the name of a file or directory is empty");
+        }
+        note(name);
+        Path file = workingDirectory.resolve(name);
+        if (!identities.get(name).equals(identify(file))) {
+            throw Exit.USAGE.because(name + " is another file for the node than for this command, as pipes and private"
+                    + " directories are; nothing was done. Name a regular file that both see");
+        }
+        return file;
+    }
+
+    /** Device and inode of the file, or else of the nearest directory above it. */
+    private static String identify(Path file) {
+        try {
+            return file + " "
+                    + Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            return file.getParent() == null ? "" : identify(file.getParent());
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package org.tallystick.node.cli;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/** The signals of a process that runs a node. The JDK's only API for them is in the optional module jdk.unsupported. */
+final class Signals {
+    private Signals() {}
+
+    /** Ignores what terminals, log rotation and renewal jobs send. The node finds changed files by itself. */
+    static void ignoreHangUps() {
+        try {
+            Object ignore = handlerType().getField("SIG_IGN").get(null);
+            install(List.of("HUP", "USR1"), ignore);
+        } catch (ReflectiveOperationException e) {
+            LoggerFactory.getLogger(Signals.class).warn("SIGHUP may end this node: {}", e.toString());
+        }
+    }
+
+    /** Runs an action, on a thread of its own, for each SIGTERM and SIGINT instead of ending the process. */
+    static void onStop(Runnable action) {
+        try {
+            MethodHandle run = MethodHandles.publicLookup()
+                    .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
+                    .bindTo(action);
+            MethodHandle handle = MethodHandles.dropArguments(run, 0, Object.class);
+            install(List.of("TERM", "INT"), MethodHandleProxies.asInterfaceInstance(handlerType(), handle));
+        } catch (ReflectiveOperationException e) {
+            LoggerFactory.getLogger(Signals.class).warn("SIGTERM will end this node abruptly: {}", e.toString());
+        }
+    }
+
+    private static Class<?> handlerType() throws ClassNotFoundException {
+        return Class.forName("sun.misc.SignalHandler");
+    }
+
+    private static void install(List<String> names, Object handler) throws ReflectiveOperationException {
+        Class<?> signal = Class.forName("sun.misc.Signal");
+        for (String name : names) {
+            signal.getMethod("handle", signal, handlerType())
+                    .invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** The program behind its real launcher, as cron and systemd start it: no locale, no HOME, no terminal, and any umask. */
+@EnabledOnOs(OS.LINUX)
+class SurroundingsIT extends Terminal {
+    private static final String NOTES = """
+        import java.util.*;
+        import org.tallystick.contract.*;
+        import org.tallystick.model.MaxBytes;
+        import org.tallystick.contract.Published;
+        public class Notes extends RecordContract {
+            public record Echo(@Published @MaxBytes(50) String text) implements Call<String> {}
+            public record Grab(int size) implements Call<Integer> {}
+            public record Peek(int size) implements Query<Integer> {}
+            public Notes() {
+                super("notes", 1);
+                call(Echo.class, (echo, state) -> echo.text());
+                call(Grab.class, (grab, state) -> new ArrayList<Long>(grab.size()).size());
+                query(Peek.class, (peek, state) -> new ArrayList<Long>(peek.size()).size());
+            }
+        }
+        """;
+
+    /** Scripts have the command {@code tallystick}, and {@code $cafe} for "Café" in UTF-8. */
+    private ProcessBuilder shell(String script) throws IOException {
+        Path bin = Files.createDirectories(directory.resolve("bin"));
+        if (Files.notExists(bin.resolve("tallystick"))) {
+            Files.writeString(bin.resolve("tallystick"), "#!/bin/sh\n. \"$launcher\"\n");
+            Files.setPosixFilePermissions(bin.resolve("tallystick"), PosixFilePermissions.fromString("rwx------"));
+        }
+        ProcessBuilder shell =
+                new ProcessBuilder("/bin/sh", "-c", "umask 0; cafe=$(printf 'Caf\\303\\251'); " + script);
+        shell.environment().clear();
+        shell.environment().put("PATH", bin + ":/usr/bin:/bin");
+        shell.environment().put("TALLYSTICK_DIRECTORY", "a");
+        shell.environment().put("JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
+        shell.environment().put("launcher", Path.of("launch.sh").toRealPath().toString());
+        shell.environment().put("java", System.getProperty("java.home") + "/bin/java");
+        shell.environment().put("classpath", System.getProperty("java.class.path"));
+        return shell.directory(directory.toFile());
+    }
+
+    private String run(String script, Exit expected) throws Exception {
+        Process process = shell(script).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as("%s: %s", script, output).isEqualTo(expected.ordinal());
+        return output;
+    }
+
+    @Test
+    void aNodeAndItsCommandsHoldUpUnderAServiceManager() throws Exception {
+        ok("a", "init a --listen " + freeAddress());
+        install("Notes", NOTES, "", "a");
+        ok("a", "join genesis.json " + member("id", "a", "found towns a/card.json"));
+        Process node = start("a", shell("exec tallystick run <&- >/dev/full 2>&-"));
+        ok("a", "status --wait --timeout 200");
+
+        argumentsAreSignedAsTypedOrNotAtAll();
+        lostOutputHasItsOwnCode();
+        theNodeNeverTakesItsOwnStreamsForTheCallers();
+        aHugeArrayEndsOnlyItsQueryOrCall();
+
+        run("kill -HUP " + node.pid() + " && kill -USR1 " + node.pid(), Exit.OK);
+        ok("a", "backup whole");
+        otherUsersCanReadNothing();
+        node.destroy();
+        assertThat(node.waitFor()).as("the exit code after SIGTERM").isZero();
+
+        run("mv a/store old && cat whole | tallystick restore /dev/stdin", Exit.OK);
+        assertThat(run("TALLYSTICK_DATABASE_URL='jdbc:postgresql://host?password=hunter2' tallystick run", Exit.USAGE))
+                .contains("database.url")
+                .doesNotContain("hunter2");
+    }
+
+    private void argumentsAreSignedAsTypedOrNotAtAll() throws Exception {
+        assertThat(run("LANG= tallystick call notes Echo text=$cafe", Exit.OK)).endsWith("\nCafé\n");
+        String height = member("height", "a", "status");
+        assertThat(run("tallystick call notes Echo text=$(printf 'Caf\\351')", Exit.USAGE))
+                .contains("argument 4 is not valid UTF-8");
+        assertThat(run(
+                        "$java -cp $classpath " + Tallystick.class.getName() + " call notes Echo text=$cafe",
+                        Exit.USAGE))
+                .contains("Set LC_ALL");
+        assertThat(member("height", "a", "status")).isEqualTo(height);
+    }
+
+    private void lostOutputHasItsOwnCode() throws Exception {
+        assertThat(run("tallystick call notes Echo text=full >/dev/full", Exit.OUTPUT_LOST))
+                .contains("was carried out");
+        run("tallystick status <&- >&- 2>&-", Exit.OUTPUT_LOST);
+    }
+
+    private void theNodeNeverTakesItsOwnStreamsForTheCallers() throws Exception {
+        assertThat(run("cat a/card.json | tallystick propose admit /dev/stdin", Exit.USAGE))
+                .contains("another file for the node");
+        assertThat(type("a", "backup /proc/self/cwd/elsewhere").err()).contains("another file for the node");
+    }
+
+    private void aHugeArrayEndsOnlyItsQueryOrCall() {
+        Typed query = type("a", "query notes Peek size=2147483647");
+        assertThat(query.err()).contains("OutOfMemoryError");
+        assertThat(type("a", "call notes Grab size=2147483647").exit()).isEqualTo(Exit.UNKNOWN);
+        ok("a", "call notes Grab size=1");
+    }
+
+    private void otherUsersCanReadNothing() throws IOException {
+        for (String name : List.of("whole", "a", "a/store", "a/store/db/CURRENT", "a/lists")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(name))))
+                    .as(name)
+                    .endsWith("------");
+        }
+    }
+}
