@@ -119,8 +119,15 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Adds a gateway, a projection or another service. They start in this order after the node, and close in reverse before it. */
+    /**
+     * Adds a gateway, a projection or another service. They start in this order after the node, and close in reverse before it.
+     *
+     * @throws IllegalArgumentException for a second {@link Projection}: health and the confirmation of erasures wait for one
+     */
     public LedgerBuilder service(LedgerService value) {
+        if (value instanceof Projection && services.stream().anyMatch(Projection.class::isInstance)) {
+            throw new IllegalArgumentException("a node has one projection, and this one has it already");
+        }
         services.add(Objects.requireNonNull(value, "service"));
         return this;
     }

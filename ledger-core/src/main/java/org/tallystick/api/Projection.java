@@ -17,7 +17,8 @@ public interface Projection extends LedgerService {
     /**
      * How far the copy is behind the node.
      *
-     * @param blocks final blocks whose rows or events it lacks
+     * @param blocks final blocks whose rows or events it lacks, or whose erased attachments still have derived rows; a block
+     *     of the copy counts only if the node has one with the same hash
      * @param time for how long it has lacked the first of them, or has failed
      * @param problem the last error, if the last attempt failed
      * @param skippedBlocks blocks whose events it will never have, as the node did not keep them
@@ -100,9 +101,10 @@ public interface Projection extends LedgerService {
     /**
      * Some rows.
      *
-     * @param rows fewer than the limit when they have more than 1 MiB together
+     * @param rows fewer than the limit, or none, when the rows examined have more than 1 MiB together, or when a filter needs
+     *     more than {@link #MAX_ROWS} of them examined
      * @param height they reflect all blocks up to this one, and those of a table possibly later ones
-     * @param block the hash of the block at that height, as the database has it
+     * @param block the hash of the block at that height, which the database and the node both have
      * @param next where to continue; empty at the end
      */
     record RowPage(List<Row> rows, long height, Hash block, Optional<String> next) {}
@@ -114,7 +116,7 @@ public interface Projection extends LedgerService {
      * Reads rows. Blocks while the database works.
      *
      * @throws IllegalArgumentException when a name, field or value does not fit
-     * @throws LedgerBusyException when the database does not answer, or has not been filled yet
+     * @throws LedgerBusyException when the database does not answer, has not been filled yet, or has blocks that the node lacks
      */
     RowPage list(Selection selection);
 }

@@ -1,10 +1,7 @@
 package org.tallystick.projection;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,35 +9,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
  * Creates the tables and columns that schemas need. The database remembers the name that each was given, so a later version of
  * a contract never renames one. Every name in a statement comes from here, and has only a-z, 0-9 and _.
+ *
+ * <p>It creates only what is missing, so a role without the right to create can use tables that exist. A remembered table or
+ * column that is missing has lost its contents: the position is then set back, so that they are written again.
  */
 final class SqlCatalog {
-    /** The log of events that no schema on this node describes. */
-    static final RecordType OTHER_EVENT = new RecordType(
-            "OtherEvent",
-            Stream.of("contract", "name")
-                    .map(name -> new RecordType.Field(name, new FieldType.Text(64), false, Optional.empty()))
-                    .toList());
-
+    private static final Logger LOG = LoggerFactory.getLogger(SqlCatalog.class);
     private static final int MAX_NAME = 52; // PostgreSQL has 63; the rest is for numbers
-    private static final int MAX_COLUMNS = 200;
-    private static final List<SqlColumn> OF_EVENTS = List.of(
-            new SqlColumn("time", FieldType.Basic.INSTANT),
-            new SqlColumn("transaction", FieldType.Basic.HASH),
-            new SqlColumn("sender", FieldType.Basic.ACCOUNT));
+    private static final int MAX_COLUMNS = 200; // a row of PostgreSQL has 8 KiB, and a value can need 24 bytes there
+    private static final String TABLES = ""; // in place of a table's name, for the names of the tables themselves
+    private static final String NAMES_COLUMNS =
+            "table_name varchar, field varchar, sql_name varchar not null, primary key (table_name, field)";
 
     /** Words that H2 or PostgreSQL does not take as the name of a column. */
     private static final Pattern RESERVED = Pattern.compile("""
@@ -53,119 +48,178 @@ final class SqlCatalog {
         |trailing|true|uescape|union|unique|unknown|using|values?|variadic|verbose|when|where|window|with|year
         |[cx]m(in|ax)|ctid|tableoid|row_(key|value)""", Pattern.COMMENTS);
 
-    private final Connection connection;
-    private final String prefix;
-    private final boolean postgres;
-    private final Map<String, Map<String, String>> names =
-            new HashMap<>(); // by table, where "" has the tables themselves
+    private final SqlSession sql;
+    private final Map<String, Map<String, String>> names = new HashMap<>(); // by table and id
+    private final Map<String, SqlTable> tables = new TreeMap<>();
 
-    /** Creates the projection's own tables if they are missing. The caller commits. */
-    SqlCatalog(Connection connection, String prefix) throws SQLException {
-        this.connection = connection;
-        this.prefix = prefix;
-        String product = connection.getMetaData().getDatabaseProductName();
-        this.postgres = product.equals("PostgreSQL");
-        if (!postgres && !product.equals("H2")) {
-            throw new SQLException("a projection needs PostgreSQL or H2, not " + product, SqlWriter.MISMATCH);
-        }
-        execute("create table if not exists " + prefix
-                + "position (id integer primary key, chain_id varchar(64) not null,"
-                + " block_height bigint not null, block_hash varchar(64) not null, events_height bigint not null,"
-                + " skipped_blocks bigint not null)");
-        execute("create table if not exists " + prefix
-                + "names (table_name varchar, field varchar, sql_name varchar not null,"
-                + " primary key (table_name, field))");
+    private SqlCatalog(SqlSession sql) {
+        this.sql = sql;
     }
 
-    /** The tables of all contracts, by {@code contract/name}. */
-    Map<String, SqlTable> tables(Collection<SchemaDecoder> schemas) throws SQLException {
-        names.clear();
-        try (PreparedStatement select =
-                        connection.prepareStatement("select table_name, field, sql_name from " + prefix + "names");
-                ResultSet rows = select.executeQuery()) {
-            while (rows.next()) {
-                namesIn(rows.getString(1)).put(rows.getString(2), snake(rows.getString(3)));
-            }
+    /**
+     * Creates what is missing, and commits.
+     *
+     * @param schemas earlier versions of a contract first
+     * @return all tables of the projection by {@link SqlTable.Source#id()}, also those that these schemas lack
+     */
+    static Map<String, SqlTable> prepare(SqlSession sql, Collection<SchemaDecoder> schemas) throws SQLException {
+        sql.begin();
+        sql.requireUnicode();
+        if (sql.isPostgres()) { // several instances may start at once
+            sql.execute("select pg_advisory_xact_lock(?)", (long)
+                    sql.prefixed("names").hashCode());
         }
-        Map<String, SqlTable> all = new TreeMap<>();
-        all.put("", table("", "other_events", true, SqlColumn.of("value", OTHER_EVENT)));
+        SqlCatalog catalog = new SqlCatalog(sql);
+        catalog.createOwnTables();
+        catalog.readNames();
+        catalog.addEvents(
+                SqlTable.OTHER_EVENTS, Optional.empty(), Stream.of(SqlTable.OTHER_CONTRACT, SqlTable.OTHER_NAME));
         for (SchemaDecoder decoder : schemas) {
-            String contract = decoder.schema().contract().name();
-            for (ContractSchema.Table table : decoder.schema().tables()) {
-                String id = contract + "/" + table.name();
-                all.put(
-                        id,
-                        table(
-                                id,
-                                id,
-                                false,
-                                Stream.concat(SqlColumn.of("key", table.key()), SqlColumn.of("value", table.value()))));
-            }
-            for (RecordType event : decoder.schema().events()) {
-                String id = contract + "/" + event.name();
-                all.put(id, table(id, id + "_events", true, SqlColumn.of("value", event)));
-            }
+            catalog.add(decoder);
         }
-        return all;
+        catalog.addUnused();
+        sql.commit();
+        return catalog.tables;
     }
 
-    private SqlTable table(String id, String wish, boolean log, Stream<SqlColumn> fields) throws SQLException {
-        Map<String, SqlColumn> wanted = new LinkedHashMap<>();
-        Stream.concat(Stream.concat(Stream.of(SqlTable.HEIGHT), log ? OF_EVENTS.stream() : Stream.empty()), fields)
-                .forEach(column -> wanted.putIfAbsent(column.id(), column));
-        boolean isNew = !namesIn("").containsKey(id);
-        String table = name("", id, prefix + wish);
-        Map<String, SqlColumn> columns = new LinkedHashMap<>();
-        Map<String, SqlColumn> added = new LinkedHashMap<>();
-        for (SqlColumn column : wanted.values()) {
-            boolean known = namesIn(table).containsKey(column.id());
-            if (known || namesIn(table).size() < MAX_COLUMNS) {
-                String name = name(table, column.id(), column.wish());
-                columns.put(name, column);
-                if (!known) {
-                    added.put(name, column);
+    private void createOwnTables() throws SQLException {
+        createOwn(SqlPosition.TABLE, SqlPosition.COLUMNS);
+        createOwn(SqlPosition.BLOCKS, SqlPosition.BLOCKS_COLUMNS);
+        createOwn(RejectedRows.TABLE, RejectedRows.COLUMNS);
+        createOwn("names", NAMES_COLUMNS);
+    }
+
+    private void createOwn(String table, String columns) throws SQLException {
+        if (!sql.exists(sql.prefixed(table))) {
+            if (!table.equals(SqlPosition.TABLE)) {
+                SqlPosition.forget(sql, true);
+            }
+            sql.execute("create table " + sql.prefixed(table) + " (" + columns + ")");
+        }
+    }
+
+    private void readNames() throws SQLException {
+        List<List<String>> rows = sql.query(
+                "select table_name, field, sql_name from " + sql.prefixed("names") + " order by sql_name",
+                row -> List.of(row.getString(1), row.getString(2), row.getString(3)));
+        rows.forEach(row -> namesIn(row.get(0)).put(row.get(1), snake(row.get(2))));
+    }
+
+    private void add(SchemaDecoder decoder) throws SQLException {
+        String contract = decoder.schema().contract().name();
+        for (ContractSchema.Table table : decoder.schema().tables()) {
+            Stream<SqlColumn> fields =
+                    Stream.concat(SqlColumn.of("key", table.key()), SqlColumn.of("value", table.value()));
+            String id = new SqlTable.Source(contract, table.name()).id();
+            add(id, id, Optional.of(decoder), Stream.concat(Stream.of(SqlColumn.HEIGHT), fields));
+        }
+        for (RecordType event : decoder.schema().events()) {
+            String id = new SqlTable.Source(contract, event.name()).id();
+            addEvents(id, Optional.of(decoder), SqlColumn.of("value", event));
+        }
+    }
+
+    private void addEvents(String id, Optional<SchemaDecoder> decoder, Stream<SqlColumn> fields) throws SQLException {
+        Stream<SqlColumn> ofEveryEvent =
+                Stream.of(SqlColumn.HEIGHT, SqlColumn.TIME, SqlColumn.TRANSACTION, SqlColumn.SENDER);
+        String wish = (id.equals(SqlTable.OTHER_EVENTS) ? "other" : id) + "_events";
+        add(id, wish, decoder, Stream.concat(ofEveryEvent, fields));
+    }
+
+    /** Names are recorded first, because H2 commits with each change of a table. */
+    private void add(String id, String wish, Optional<SchemaDecoder> decoder, Stream<SqlColumn> wanted)
+            throws SQLException {
+        List<SqlColumn> fields = wanted.distinct().toList();
+        String table = name(TABLES, id, sql.prefixed(wish), Set.of());
+        Set<String> present = sql.exists(table) ? sql.columnsOf(table) : Set.of();
+        Map<String, String> columns = namesIn(table);
+        Map<String, SqlColumn> missing = new LinkedHashMap<>();
+        boolean lost = fields.stream()
+                .map(field -> columns.get(field.id()))
+                .anyMatch(column -> column != null && !present.contains(column));
+        if (lost) {
+            LOG.warn("the table {} or one of its columns has been dropped, and is written again", table);
+            SqlPosition.forget(sql, SqlTable.isLog(id));
+        }
+        for (SqlColumn field : fields) {
+            if (columns.containsKey(field.id()) || columns.size() < MAX_COLUMNS) {
+                String column = name(table, field.id(), field.wish(), present);
+                if (!present.contains(column)) {
+                    missing.putIfAbsent(column, field);
                 }
             }
         }
-        // H2 commits each of these by itself, so they can be repeated, and names are recorded after them.
-        if (isNew) {
-            execute("create table if not exists " + table + " ("
-                    + columns.entrySet().stream().map(this::definition).collect(Collectors.joining(", "))
-                    + ", row_key bytea primary key, row_value bytea not null)");
-            remember("", id);
+        create(table, present.isEmpty(), missing);
+        if (present.isEmpty() && id.equals(DerivedRows.ATTACHMENTS)) {
+            index(table, "block_height");
         }
-        for (Map.Entry<String, SqlColumn> column : added.entrySet()) {
-            if (!isNew) {
-                execute("alter table " + table + " add column if not exists " + definition(column));
-            }
-            if (column.getValue().isIndexed()) {
-                String index = table + "_"
-                        + Sha256.hash(Bytes.utf8(column.getKey())).toHex().substring(0, 6);
-                execute("create index if not exists " + index + " on " + table + " (" + column.getKey() + ")");
-            }
-            remember(table, column.getValue().id());
-        }
-        return new SqlTable(table, columns, log, postgres);
+        Map<String, String> usable = new LinkedHashMap<>(columns);
+        usable.values().removeIf(column -> !present.contains(column) && !missing.containsKey(column));
+        tables.put(id, new SqlTable(table, SqlTable.isLog(id), decoder, fields, usable));
     }
 
-    private String definition(Map.Entry<String, SqlColumn> column) {
-        String type = column.getValue().sqlType();
-        return column.getKey() + " " + type + (postgres && type.equals("varchar(64)") ? " collate \"C\"" : "");
+    private void create(String table, boolean isNew, Map<String, SqlColumn> columns) throws SQLException {
+        List<String> definitions = new ArrayList<>();
+        columns.forEach((name, field) -> definitions.add(definition(name, field)));
+        if (isNew) {
+            sql.execute("create table " + table + " ("
+                    + definitions.stream().map(column -> column + ", ").collect(Collectors.joining())
+                    + "row_key bytea primary key, row_value bytea not null)");
+        } else {
+            for (String definition : definitions) {
+                sql.execute("alter table " + table + " add column " + definition);
+            }
+        }
+        for (Map.Entry<String, SqlColumn> column : columns.entrySet()) {
+            if (column.getValue().isIndexed()) {
+                index(table, column.getKey());
+            }
+        }
+    }
+
+    private void index(String table, String column) throws SQLException {
+        String index = table + "_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, 6);
+        sql.execute("create index if not exists " + index + " on " + table + " (" + column + ")");
+    }
+
+    /** Indexed text is ordered by its bytes, as lists are; such an index also survives an upgrade of the system's locales. */
+    private String definition(String name, SqlColumn field) {
+        boolean byBytes = field.sqlType().equals("varchar(64)") || (field.isText() && field.isIndexed());
+        return name + " " + field.sqlType() + (sql.isPostgres() && byBytes ? " collate \"C\"" : "");
+    }
+
+    /** Tables of a version that is not in force can have rows of a lost history, which a rebuild must remove. */
+    private void addUnused() throws SQLException {
+        for (Map.Entry<String, String> known : namesIn(TABLES).entrySet()) {
+            String id = known.getKey();
+            if (!tables.containsKey(id) && sql.exists(known.getValue())) {
+                tables.put(
+                        id, new SqlTable(known.getValue(), SqlTable.isLog(id), Optional.empty(), List.of(), Map.of()));
+            }
+        }
     }
 
     private Map<String, String> namesIn(String table) {
-        return names.computeIfAbsent(table, unused -> new HashMap<>());
+        return names.computeIfAbsent(table, unused -> new LinkedHashMap<>());
     }
 
-    private String name(String table, String id, String wish) {
+    /**
+     * The name of a column, or of a table in {@link #TABLES}. A new one is never that of something the host has made.
+     *
+     * @param present the table's columns
+     */
+    private String name(String table, String id, String wish, Set<String> present) throws SQLException {
         Map<String, String> taken = namesIn(table);
         if (!taken.containsKey(id)) {
             String plain = snake(wish).substring(0, Math.min(snake(wish).length(), MAX_NAME));
             String name = RESERVED.matcher(plain).matches() ? plain + "_" : plain;
-            for (int number = 2; taken.containsValue(name); number++) {
+            for (int number = 2;
+                    taken.containsValue(name) || present.contains(name) || (table.equals(TABLES) && sql.exists(name));
+                    number++) {
                 name = plain + "_" + number;
             }
             taken.put(id, name);
+            sql.execute("insert into " + sql.prefixed("names") + " values (?, ?, ?)", table, id, name);
         }
         return taken.get(id);
     }
@@ -174,20 +228,5 @@ final class SqlCatalog {
         return name.replaceAll("([a-z0-9])([A-Z])", "$1_$2")
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]", "_");
-    }
-
-    private void remember(String table, String id) throws SQLException {
-        execute(
-                "insert into " + prefix + "names values (?, ?, ?)",
-                table,
-                id,
-                namesIn(table).get(id));
-    }
-
-    void execute(String sql, Object... values) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            SqlTable.bind(statement, Arrays.asList(values));
-            statement.execute();
-        }
     }
 }

@@ -1,5 +1,7 @@
 package org.tallystick.projection;
 
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -11,6 +13,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.codec.JsonText;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType;
@@ -19,13 +23,25 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
 
 /**
- * A field of a table or event, as a column. Nested records are flattened; a list is one column of JSON.
+ * A field of a table or event, as a column. Nested records are flattened; a list is one column of JSON. A field that holds a
+ * time has two columns, since a timestamp cannot hold every time: a timestamp for the host, and milliseconds for filters.
  *
  * @param path such as {@code key.holder.role}
  * @param type neither a record nor optional
+ * @param inMillis whether it is the exact column of a time
  */
-record SqlColumn(String path, FieldType type) {
-    private static final FieldType TEXT = new FieldType.Text(FieldType.MAX_LENGTH);
+record SqlColumn(String path, FieldType type, boolean inMillis) {
+    static final SqlColumn HEIGHT = new SqlColumn("height", FieldType.Basic.LONG);
+    static final SqlColumn TIME = new SqlColumn("time", FieldType.Basic.INSTANT);
+    static final SqlColumn TRANSACTION = new SqlColumn("transaction", FieldType.Basic.HASH);
+    static final SqlColumn SENDER = new SqlColumn("sender", FieldType.Basic.ACCOUNT);
+
+    private static final FieldType RECORD_NAME = new FieldType.Text(RecordType.MAX_NAME);
+    private static final int MAX_PATH_IN_ID = 600; // an id is part of a primary key, which PostgreSQL limits
+
+    SqlColumn(String path, FieldType type) {
+        this(path, type, false);
+    }
 
     /** The columns of all values that a type can have; records of a variant may name the same one. */
     static Stream<SqlColumn> of(String path, FieldType type) {
@@ -35,8 +51,10 @@ record SqlColumn(String path, FieldType type) {
             return record.fields().stream().flatMap(field -> of(path + "." + field.name(), field.type()));
         } else if (type instanceof FieldType.Variant variant) {
             return Stream.concat(
-                    Stream.of(new SqlColumn(path + "." + ValueJson.TYPE, TEXT)),
+                    Stream.of(new SqlColumn(path + "." + ValueJson.TYPE, RECORD_NAME)),
                     variant.options().stream().flatMap(option -> of(path, option)));
+        } else if (type == FieldType.Basic.INSTANT) {
+            return Stream.of(new SqlColumn(path, type), new SqlColumn(path, type, true));
         }
         return type == FieldType.Basic.NOTHING ? Stream.empty() : Stream.of(new SqlColumn(path, type));
     }
@@ -47,21 +65,26 @@ record SqlColumn(String path, FieldType type) {
             ((Optional<?>) value).ifPresent(present -> flatten(path, maybe.of(), present, row));
         } else if (value instanceof RecordValue record) {
             if (type instanceof FieldType.Variant) {
-                flatten(path + "." + ValueJson.TYPE, TEXT, record.type().name(), row);
+                flatten(path + "." + ValueJson.TYPE, RECORD_NAME, record.type().name(), row);
             }
             for (int i = 0; i < record.values().size(); i++) {
                 RecordType.Field field = record.type().fields().get(i);
                 flatten(path + "." + field.name(), field.type(), record.values().get(i), row);
             }
         } else if (value != null) {
-            row.put(
-                    new SqlColumn(path, type).id(),
-                    value instanceof List ? JsonText.compact(ValueJson.write(type, value)) : jdbc(value));
+            new SqlColumn(path, type).put(value, row);
+            if (value instanceof Instant time) {
+                row.put(new SqlColumn(path, type, true).id(), time.toEpochMilli());
+            }
         }
     }
 
-    /** The value for JDBC. A time beyond what databases hold would stop the projection, so it becomes the nearest. */
-    static Object jdbc(Object value) {
+    /** Puts this column's value into a row. */
+    void put(Object value, Map<String, Object> row) {
+        row.put(id(), jdbc(value));
+    }
+
+    private Object jdbc(Object value) {
         if (value instanceof Instant time) {
             Instant held = time.isBefore(ValueJson.MIN_DATE) ? ValueJson.MIN_DATE : time;
             return (held.isAfter(ValueJson.MAX_DATE) ? ValueJson.MAX_DATE : held).atOffset(ZoneOffset.UTC);
@@ -69,13 +92,69 @@ record SqlColumn(String path, FieldType type) {
             return amount.units();
         } else if (value instanceof Bytes bytes) {
             return bytes.toArray();
+        } else if (value instanceof List) {
+            return JsonText.compact(ValueJson.write(type, value));
         }
         return value instanceof Long ? value : ValueJson.scalar(value);
     }
 
+    /**
+     * The value of a filter, for JDBC.
+     *
+     * @throws IllegalArgumentException when the text is no value of this column's type
+     */
+    Object parse(String text) {
+        requireStorable(text);
+        if (type instanceof FieldType.Sequence) {
+            try {
+                return jdbc(ValueJson.read(type, JsonText.parse(text)));
+            } catch (MalformedException e) {
+                throw new IllegalArgumentException("expected a list in JSON: " + e.getMessage(), e);
+            }
+        }
+        Object value = ValueJson.parse(type == FieldType.Basic.AMOUNT ? FieldType.Basic.LONG : type, text);
+        return inMillis ? millis((Instant) value) : jdbc(value);
+    }
+
+    /** A filter may name a time between two milliseconds, or beyond those of a long. */
+    private static Number millis(Instant time) {
+        BigDecimal exact = BigDecimal.valueOf(time.getEpochSecond())
+                .scaleByPowerOfTen(3)
+                .add(BigDecimal.valueOf(time.getNano(), 6));
+        if (exact.compareTo(BigDecimal.valueOf(exact.longValue())) == 0) {
+            return exact.longValue(); // an index serves only this type
+        }
+        return exact;
+    }
+
+    private static void requireStorable(String text) {
+        if (text.indexOf(0) >= 0 || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException("no value has the character U+0000, or half of a surrogate pair");
+        }
+    }
+
+    /** The column of a result as part of a cursor; null when it has no value. */
+    String toCursor(ResultSet row, int index) throws SQLException {
+        if (equals(TIME)) {
+            return row.getObject(index, OffsetDateTime.class).toInstant().toString();
+        }
+        Object value = row.getObject(index);
+        return value instanceof byte[] bytes ? Bytes.wrap(bytes).toHex() : Objects.toString(value, null);
+    }
+
+    /** Reads {@link #toCursor}. Fields of several types can share a column of text, so any text is taken there. */
+    Object fromCursor(String text) {
+        requireStorable(text);
+        return isText() ? text : parse(text);
+    }
+
     /** Stays the same in all versions of a contract. */
     String id() {
-        return path + " " + sqlType();
+        String bounded = path.length() <= MAX_PATH_IN_ID
+                ? path
+                : path.substring(0, MAX_PATH_IN_ID)
+                        + Sha256.hash(Bytes.utf8(path)).toHex();
+        return bounded + " " + (inMillis ? "milliseconds" : sqlType());
     }
 
     String sqlType() {
@@ -86,41 +165,44 @@ record SqlColumn(String path, FieldType type) {
             case LONG, AMOUNT -> "bigint";
             case INT -> "integer";
             case BOOLEAN -> "boolean";
-            case INSTANT -> "timestamp with time zone";
+            case INSTANT -> inMillis ? "bigint" : "timestamp with time zone";
             case HASH, ACCOUNT -> "varchar(64)";
             default -> "varchar";
         };
     }
 
-    /** The parts of keys are looked up, as are accounts and the time of an event. */
+    /** Whether it holds text that a collation could order in its own way. */
+    boolean isText() {
+        return sqlType().equals("varchar");
+    }
+
+    /** Whether filters and orders use it; they do not use a timestamp that may be rounded. */
+    boolean isExact() {
+        return type != FieldType.Basic.INSTANT || inMillis || equals(TIME);
+    }
+
+    /**
+     * The parts of keys are looked up, as are accounts and the time of an event. A key has at most 255 bytes, but the JSON of a
+     * list in it can exceed what an index of PostgreSQL holds.
+     */
     boolean isIndexed() {
-        return path.startsWith("key")
-                || path.equals("time")
-                || (type == FieldType.Basic.ACCOUNT && !path.equals("sender"));
+        return (path.startsWith("key") && !(type instanceof FieldType.Sequence))
+                || equals(TIME)
+                || (type == FieldType.Basic.ACCOUNT && !equals(SENDER));
     }
 
     /** The name that the column should have, if it is free. */
     String wish() {
-        return switch (path) {
+        String name = switch (path) {
             case "height", "time" -> "block_" + path;
             case "transaction" -> "transaction_id";
             case "sender" -> "transaction_sender";
             case "key", "value" ->
-                type instanceof FieldType.Basic basic
-                                && List.of("account", "amount").contains(basic.toString())
-                        ? basic.toString()
+                type == FieldType.Basic.ACCOUNT || type == FieldType.Basic.AMOUNT
+                        ? type.toString()
                         : path.replace("key", "id");
             default -> path.substring(path.indexOf('.') + 1).replace(ValueJson.TYPE, "record_type");
         };
-    }
-
-    /** The column of a result as {@link ValueJson#parse} reads it; null when it has no value. */
-    String text(ResultSet row, int index) throws SQLException {
-        Object value =
-                type == FieldType.Basic.INSTANT ? row.getObject(index, OffsetDateTime.class) : row.getObject(index);
-        if (value instanceof OffsetDateTime time) {
-            return time.toInstant().toString();
-        }
-        return value instanceof byte[] bytes ? Bytes.wrap(bytes).toHex() : Objects.toString(value, null);
+        return inMillis ? name + "_ms" : name;
     }
 }

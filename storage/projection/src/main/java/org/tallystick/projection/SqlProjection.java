@@ -3,14 +3,15 @@ package org.tallystick.projection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -18,13 +19,26 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.projection.ProjectionTracker.Status;
+import org.tallystick.projection.SqlPosition.Mark;
+import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.runtime.SystemRuntime;
 
@@ -32,7 +46,8 @@ import org.tallystick.spi.runtime.SystemRuntime;
  * Writes every table and event of the contracts into PostgreSQL or H2. Pass it to {@link LedgerBuilder#service}.
  *
  * <p>It works on a thread of its own with one connection, and takes another for each {@link #list}. A database that is slow,
- * full or absent delays no block: {@link #lag()} and the node's health report it, and it is tried again each second.
+ * full or absent delays no block: {@link #lag()} and the node's health report it, and it is tried again each second. A
+ * database with blocks that the ledger has lost is rebuilt.
  * {@code ledger-core/docs/sql.md} has the names and types of the columns.
  */
 public final class SqlProjection implements Projection {
@@ -40,23 +55,25 @@ public final class SqlProjection implements Projection {
     private static final long PAUSE_MS = 200;
     private static final int PAUSES_WHEN_IDLE = 5;
     private static final int NETWORK_TIMEOUT_MS = 120_000;
+    private static final int LIST_TIMEOUT_MS = 10_000;
+    private static final long AHEAD_POLL_MS = 20;
+    private static final int MAX_AHEAD_POLLS = 100;
     private static final long CLOSE_SECONDS = 3;
 
     private final DataSource source;
     private final String prefix;
-    private final List<Map.Entry<String, String>> derived;
+    private final List<DerivedRows.Reference> derived;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Ledger ledger;
     private volatile NodeRuntime runtime;
     private volatile Connection writing;
     private volatile boolean cancelled;
-    private volatile Map<String, SqlTable> tables = Map.of();
-    private volatile SqlWriter.Mark mark = new SqlWriter.Mark(-1, Hash.ZERO, -1, 0);
+    private volatile boolean tablesMissing;
+    private volatile Status status = Status.UNKNOWN;
     private volatile long inStepAt; // nanoseconds; the database has all blocks that were final then
-    private volatile Optional<String> problem = Optional.empty();
 
-    private SqlProjection(DataSource source, String prefix, List<Map.Entry<String, String>> derived) {
+    private SqlProjection(DataSource source, String prefix, List<DerivedRows.Reference> derived) {
         this.derived = derived;
         this.source = Objects.requireNonNull(source, "source");
         this.prefix = prefix;
@@ -91,7 +108,7 @@ public final class SqlProjection implements Projection {
 
     /**
      * The same, which also deletes the rows of one of the host's tables when their attachment is erased: with the order, at each
-     * start, and about once a minute for rows that came late.
+     * start, and about once a minute for rows that came late. The node confirms an erasure only when they are gone.
      *
      * @param column has the commitment in hexadecimal
      */
@@ -102,8 +119,42 @@ public final class SqlProjection implements Projection {
         return new SqlProjection(
                 source,
                 prefix,
-                Stream.concat(derived.stream(), Stream.of(Map.entry(table, column)))
+                Stream.concat(derived.stream(), Stream.of(new DerivedRows.Reference(table, column)))
                         .toList());
+    }
+
+    /**
+     * Creates the tables of contracts now, without a node, so that a migration can add indexes, views and foreign keys to them.
+     * Otherwise the projection creates them once it runs. Blocks while the database works; may be repeated.
+     *
+     * @param contracts the host's own, each version, in any order; the built-in ones are included
+     * @throws LedgerException when the database fails
+     */
+    public void createTables(Collection<? extends Contract<?>> contracts) {
+        Stream<Contract<?>> builtIn = Stream.of(
+                new AccessContract(),
+                new AccountsContract(),
+                new AttachmentsContract(),
+                new GovernanceContract(),
+                new MembersContract(),
+                new RegistryContract(),
+                new TokenContract());
+        List<SchemaDecoder> schemas = Stream.<Contract<?>>concat(builtIn, contracts.stream())
+                .flatMap(contract -> contract.asRecords().stream())
+                .sorted(Comparator.comparingInt(RecordContract::version))
+                .map(contract -> new SchemaDecoder(contract.records().schema()))
+                .toList();
+        try (Connection connection = source.getConnection();
+                SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
+            SqlCatalog.prepare(sql, schemas);
+        } catch (SQLException e) {
+            throw new LedgerException("the tables of the projection cannot be created: " + SqlFaults.describe(e), e);
+        }
+    }
+
+    /** The same for another data source, such as that of the user who runs migrations. */
+    public SqlProjection dataSource(DataSource other) {
+        return new SqlProjection(other, prefix, derived);
     }
 
     /** The database. */
@@ -130,67 +181,48 @@ public final class SqlProjection implements Projection {
         do {
             try (Connection connection = source.getConnection()) {
                 writing = connection;
-                connection.setAutoCommit(false);
-                connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MS);
-                try (AutoCloseable undo = connection::rollback) { // a pool might commit what is open
-                    follow(new SqlWriter(ledger, connection, prefix, derived, () -> cancelled));
+                try (SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
+                    follow(new ProjectionTracker(ledger, sql, derived, () -> cancelled, runtime::nanoTime));
                 } finally {
                     writing = null;
                 }
             } catch (Exception | OutOfMemoryError | LinkageError e) {
-                Optional<String> now = Optional.of(describe(e));
-                if (!now.equals(problem) && !cancelled) {
+                Status last = status;
+                Optional<String> problem = Optional.of(SqlFaults.describe(e));
+                if (!problem.equals(last.problem()) && !cancelled) {
                     LOG.warn("the projection waits for its database", e);
                 }
-                problem = now;
-                if (e instanceof SQLException sql && SqlWriter.MISMATCH.equals(sql.getSQLState())) {
-                    tables = Map.of();
-                }
+                status = new Status(last.verified(), false, problem, last.tables(), last.rejected());
             }
         } while (!await(closing, PAUSES_WHEN_IDLE * PAUSE_MS));
         ended.countDown();
     }
 
-    private void follow(SqlWriter writer) throws SQLException {
+    private void follow(ProjectionTracker tracker) throws SQLException {
         boolean last = false;
         for (long round = 0; !cancelled; round++) {
             long began = runtime.nanoTime();
             long head = ledger.head().height();
-            SqlWriter.Mark before = mark;
-            if (head > before.events()
-                    || round % PAUSES_WHEN_IDLE == 0) { // also when idle, to notice a restored database
-                SqlWriter.Mark after = writer.step();
-                tables = writer.tables();
-                mark = after;
-                problem = Optional.empty();
+            if (tablesMissing) {
+                tablesMissing = false;
+                tracker.checkTables();
             }
-            inStepAt = mark.events() >= head ? began : inStepAt;
-            if (mark.events() >= head || mark.equals(before)) {
+            // It also looks when idle, to notice a restored database.
+            boolean due = head > status.verified().events() || round % PAUSES_WHEN_IDLE == 0;
+            if (due) {
+                status = tracker.step();
+            }
+            boolean inStep = status.verified().events() >= head;
+            if (inStep && status.problem().isEmpty()) {
+                inStepAt = began;
+            }
+            if (inStep || !status.moved()) {
                 if (last) {
                     return;
                 }
                 last = await(closing, PAUSE_MS); // one more step spares the next start a reading of the whole state
             }
         }
-    }
-
-    /** Health is public, and a driver's message can quote rows and addresses; it stands in the log. */
-    private static String describe(Throwable fault) {
-        if (!(fault instanceof SQLException sql)) {
-            return fault.getCause() instanceof SQLException cause
-                    ? describe(cause)
-                    : fault.getClass().getSimpleName() + "; see the log";
-        }
-        String state = Objects.requireNonNullElse(sql.getSQLState(), "unknown");
-        if (state.equals(SqlWriter.MISMATCH)) {
-            return sql.getMessage();
-        }
-        String what = state.matches("08.*|57P.*")
-                ? "no connection"
-                : state.startsWith("53")
-                        ? "disk, memory or connections used up"
-                        : state.matches("28.*|42501") ? "access denied" : "a statement failed";
-        return what + " (SQL state " + state + "); see the log";
     }
 
     private static boolean await(CountDownLatch latch, long millis) {
@@ -207,43 +239,70 @@ public final class SqlProjection implements Projection {
         if (ledger == null) {
             throw new IllegalStateException("the projection has not been started; pass it to LedgerBuilder.service");
         }
-        long blocks = Math.max(0, ledger.head().height() - mark.events());
-        long nanos = blocks == 0 && problem.isEmpty() ? 0 : runtime.nanoTime() - inStepAt;
-        return new Lag(blocks, Duration.ofNanos(nanos), problem, mark.skipped());
+        Status now = status;
+        Mark mark = now.verified();
+        BlockRef head = ledger.head();
+        // A node that replaces its damaged store goes back, and need not return to the same blocks.
+        boolean wentBack = head.height() < mark.height()
+                || (head.height() == mark.height() && !head.hash().equals(mark.hash()));
+        long blocks = head.height() - (wentBack ? Mark.NONE : mark).events();
+        long nanos = blocks == 0 && now.problem().isEmpty() ? 0 : runtime.nanoTime() - inStepAt;
+        return new Lag(blocks, Duration.ofNanos(nanos), now.problem(), mark.skipped());
+    }
+
+    @Override
+    public List<String> warnings() {
+        Map<String, Long> rejected = status.rejected();
+        if (rejected.isEmpty()) {
+            return List.of();
+        }
+        return List.of("The database rejects some rows, so these lists are incomplete or out of date: " + rejected
+                + ". Change the constraint, index or trigger that the log names; the table " + prefix
+                + RejectedRows.TABLE
+                + " has the rows, and they are tried again.");
     }
 
     @Override
     public RowPage list(Selection selection) {
-
-        SqlTable table = tables.get(selection.contract().name() + "/" + selection.name());
+        Map<String, SqlTable> tables = status.tables();
+        SqlTable table = tables.get(new SqlTable.Source(selection.contract().name(), selection.name()).id());
         if (tables.isEmpty() || cancelled) {
             throw new LedgerBusyException("its database has not been filled yet, or is closed");
-        } else if (table == null) {
+        } else if (table == null || table.decoder().isEmpty()) {
             throw new IllegalArgumentException(selection.contract() + " has no table or event " + selection.name());
         }
-        try (Connection connection = source.getConnection()) {
-            connection.setAutoCommit(false); // else PostgreSQL sends all rows at once
-            connection.setNetworkTimeout(Runnable::run, 10_000);
-            long height = height(connection, table);
-            Hash block = ledger.blockHash(height).join().orElse(Hash.ZERO);
-            RowPage page = table.select(connection, selection, height, block);
-            connection.rollback();
-            return page;
+        try (Connection connection = source.getConnection();
+                SqlSession sql = new SqlSession(connection, prefix, LIST_TIMEOUT_MS)) {
+            Mark mark = markOnChain(new SqlPosition(sql, ledger));
+            long height = table.log() ? mark.events() : mark.height();
+            Hash block = ledger.blockHash(height)
+                    .join()
+                    .orElseThrow(() -> new LedgerBusyException("its database is still being filled"));
+            return new SqlSelect(sql, table, selection).read(height, block);
         } catch (SQLException e) {
             LOG.info("a list cannot be read: {}", e.toString());
-            throw new LedgerBusyException("its database reports " + describe(e));
+            if (SqlFaults.isMissingObject(e)) {
+                tablesMissing = true;
+            }
+            throw new LedgerBusyException("its database reports " + SqlFaults.describe(e));
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof LedgerException cause ? cause : e;
         }
     }
 
-    private long height(Connection connection, SqlTable table) throws SQLException {
-        try (PreparedStatement select =
-                        connection.prepareStatement("select block_height, events_height from " + prefix + "position");
-                ResultSet row = select.executeQuery()) {
-            if (!row.next() || row.getLong(1) < 0) {
-                throw new LedgerBusyException("its database has not been filled yet");
-            }
-            return row.getLong(table.log() ? 2 : 1);
+    /** No list shows rows of blocks that this node lacks. It waits briefly for those that a faster node has written. */
+    private Mark markOnChain(SqlPosition position) throws SQLException {
+        Mark mark = position.read()
+                .filter(stored -> stored.height() >= 0)
+                .orElseThrow(() -> new LedgerBusyException("its database has not been filled yet"));
+        int polls = status.problem().isEmpty() ? MAX_AHEAD_POLLS : 0;
+        while (polls-- > 0 && ledger.head().height() < mark.height()) {
+            await(closing, AHEAD_POLL_MS);
         }
+        if (!position.isOnChain(mark)) {
+            throw new LedgerBusyException("its database has a block " + mark.height() + " that this node lacks");
+        }
+        return mark;
     }
 
     /** Writes what is left for up to three seconds, then breaks off. Does not close the host's data source. */

@@ -1,8 +1,5 @@
 package org.tallystick.projection;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,9 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,145 +17,149 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.LedgerState.StateEntry;
+import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
-import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
-import org.tallystick.schema.FieldType;
-import org.tallystick.schema.RecordValue;
+import org.tallystick.projection.SqlPosition.LoggedBlock;
+import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
  * Brings a database nearer to the node, one transaction at a time. Each begins by locking the position that the database itself
- * holds and ends by moving it, so rows are written once, whoever fails, is restored or writes beside it. For one thread and one
- * connection; after an exception it is discarded.
+ * holds and ends by moving it, so rows are written once, whichever side fails or is restored, and with several writers. For one
+ * thread and one connection; after an exception it is discarded.
  */
 final class SqlWriter {
-    /** The SQL state of a database that does not fit this node. */
-    static final String MISMATCH = "TS001";
-
     private static final Logger LOG = LoggerFactory.getLogger(SqlWriter.class);
     private static final int MAX_BLOCKS = 1_000;
     private static final int MAX_RECEIPTS = 20_000;
-    private static final int MAX_BUFFERED_BYTES = 4 << 20;
+    private static final int STEPS_BETWEEN_RETRIES = 5;
 
     private final Ledger ledger;
-    private final Connection connection;
-    private final String position;
-    private final List<Map.Entry<String, String>> derived;
+    private final SqlSession sql;
+    private final SqlPosition position;
+    private final RejectedRows rejected;
     private final BooleanSupplier cancelled;
-    private final SqlCatalog catalog;
-    private final Map<String, List<List<Object>>> puts = new TreeMap<>();
-    private final Map<String, List<List<Object>>> removals = new TreeMap<>();
     private SortedMap<String, SchemaDecoder> schemas;
     private Map<String, SqlTable> tables = Map.of();
-    private int buffered;
-    private int stepsUntilErasing;
+    private RowWriter rows; // of the transaction under way
+    private long rejectedBefore;
+    private int stepsUntilRetry;
     private boolean warned;
 
-    /** The last block of the tables, or -1; its hash; the last block of the logs; and the blocks that these lack. */
-    record Mark(long height, Hash hash, long events, long skipped) {}
+    /**
+     * Where the database stands after a step.
+     *
+     * @param mark need not be on this node's chain
+     * @param moved whether this step has moved it
+     * @param rejected the number of rejected rows by table
+     */
+    record Step(Mark mark, boolean moved, Map<String, Long> rejected) {}
 
-    SqlWriter(
-            Ledger ledger,
-            Connection connection,
-            String prefix,
-            List<Map.Entry<String, String>> derived,
-            BooleanSupplier cancelled)
-            throws SQLException {
-        this.derived = derived;
+    SqlWriter(Ledger ledger, SqlSession sql, SqlPosition position, BooleanSupplier cancelled) {
         this.ledger = ledger;
-        this.connection = connection;
-        this.position = prefix + "position";
+        this.sql = sql;
+        this.position = position;
+        this.rejected = new RejectedRows(sql);
         this.cancelled = cancelled;
-        this.catalog = new SqlCatalog(connection, prefix);
-        catalog.execute(
-                "insert into " + position + " select 1, ?, -1, ?, 0, 0 where not exists (select 1 from " + position
-                        + ")",
-                ledger.chainId().toHex(),
-                Hash.ZERO.toHex());
-        connection.commit();
     }
 
     Map<String, SqlTable> tables() {
         return tables;
     }
 
-    /** Commits one transaction, and returns where the database stands. */
-    Mark step() throws SQLException {
-        SortedMap<String, SchemaDecoder> inForce = ledger.state().schemas();
-        if (!inForce.equals(schemas)) {
-            lock();
-            tables = catalog.tables(inForce.values());
-            schemas = inForce;
-            connection.commit();
-        }
-        Mark before = lock();
-        BlockRef head = ledger.head();
-        if (before.height() == head.height()) {
-            requireSameHistory(before, head.hash());
-        }
-        Mark after = before.height() > head.height() ? before : writeEvents(writeState(before));
-        flush();
+    /** Makes the next step look for missing tables and columns. */
+    void checkTables() {
+        schemas = null;
+    }
+
+    /** Commits one transaction. */
+    Step step() throws SQLException {
+        prepareTables();
+        sql.begin();
+        Mark before = position.lock();
+        rows = new RowWriter(sql, tables, rejected, cancelled);
+        Mark after = advance(before);
+        rows.flush();
+        Map<String, Long> counts = rejected.counts();
         if (!ledger.state().schemas().equals(schemas) || ledger.health() instanceof Health.Failed) {
             // Some of these blocks may need new schemas, or one of a version that this node lacks.
-            connection.rollback();
-            return before;
+            sql.rollback();
+            return new Step(before, false, counts);
         }
-        eraseDerived();
         if (!after.equals(before)) {
-            catalog.execute(
-                    "update " + position
-                            + " set block_height = ?, block_hash = ?, events_height = ?, skipped_blocks = ?",
-                    after.height(),
-                    after.hash().toHex(),
-                    after.events(),
-                    after.skipped());
+            position.save(after);
         }
-        connection.commit();
-        return after;
+        sql.commit();
+        long rejectedNow = counts.values().stream().mapToLong(Long::longValue).sum();
+        stepsUntilRetry = rejectedNow < rejectedBefore ? 0 : stepsUntilRetry; // the cause seems to be gone
+        rejectedBefore = rejectedNow;
+        return new Step(after, !after.equals(before), counts);
     }
 
-    private void eraseDerived() throws SQLException {
-        SqlTable entries = tables.get("attachments/entries");
-        if (entries != null && stepsUntilErasing-- == 0) {
-            for (Map.Entry<String, String> own : derived) {
-                catalog.execute("delete from " + own.getKey() + " where " + own.getValue() + " in (select id from "
-                        + entries.name() + " where erasure is not null)");
+    private void prepareTables() throws SQLException {
+        SortedMap<String, SchemaDecoder> inForce = ledger.state().schemas();
+        if (!inForce.equals(schemas)) {
+            if (sql.exists(sql.prefixed(SqlPosition.TABLE))) {
+                position.read(); // throws for another ledger's database, before anything is added to it
             }
-            stepsUntilErasing = 60;
+            tables = SqlCatalog.prepare(sql, inForce.values());
+            schemas = inForce;
         }
     }
 
-    private Mark lock() throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(
-                        "select chain_id, block_height, block_hash, events_height, skipped_blocks from " + position
-                                + " for update");
-                ResultSet row = select.executeQuery()) {
-            if (!row.next() || !row.getString(1).equals(ledger.chainId().toHex())) {
-                throw new SQLException(position + " is of another ledger; use another database or prefix", MISMATCH);
-            }
-            return new Mark(row.getLong(2), Hash.fromHex(row.getString(3)), row.getLong(4), row.getLong(5));
+    private Mark advance(Mark from) throws SQLException {
+        OptionalLong lastGood = position.lastHeightBeforeLoss(from);
+        if (lastGood.isPresent()) {
+            // A node that is cut off from the validators may be the one with the lost blocks.
+            return ledger.health().isRunning() ? writeEvents(rebuild(from, lastGood.getAsLong())) : from;
         }
+        if (from.height() > ledger.head().height()) {
+            return from;
+        }
+        if (stepsUntilRetry-- <= 0) {
+            rows.retryRejected();
+            stepsUntilRetry = STEPS_BETWEEN_RETRIES;
+        }
+        return writeEvents(writeState(from));
+    }
+
+    /** Removes the events of lost blocks, and reads the state again. */
+    private Mark rebuild(Mark from, long lastGood) throws SQLException {
+        LOG.warn(
+                "the database has block {} of a history that the ledger has lost; its tables are rebuilt",
+                from.height());
+        Bytes firstLost = eventKey(lastGood + 1, 0);
+        for (SqlTable table : tables.values()) {
+            if (table.log()) {
+                rejected.dropFrom(table, firstLost);
+                rows.removeObsolete(table, firstLost, height -> true);
+            }
+        }
+        position.unlogAbove(lastGood);
+        long events = Math.min(from.events(), lastGood);
+        return reload(from.withEvents(events, Math.min(from.skipped(), events)));
     }
 
     private Mark writeState(Mark from) throws SQLException {
-        Optional<List<BlockChanges>> kept = ledger.state().changes(from.height() + 1, MAX_BLOCKS);
+        Optional<List<BlockChanges>> kept =
+                from.height() < 0 ? Optional.empty() : ledger.state().changes(from.height() + 1, MAX_BLOCKS);
         if (kept.isEmpty()) {
-            return from.events() < from.height() ? from : reload(from); // first the events, which pruning may take
+            boolean eventsFirst = from.events() < from.height() && position.isOnChain(from); // pruning may take them
+            return eventsFirst ? from : reload(from);
         }
         List<BlockChanges> blocks = kept.get();
-        if (blocks.isEmpty()) {
-            return from;
+        if (blocks.isEmpty() || !blocks.get(0).parent().equals(from.hash())) {
+            return from; // in the second case the node has just changed its history, which the next step finds
         }
-        requireSameHistory(from, blocks.get(0).parent());
         Map<String, Set<Bytes>> written = new HashMap<>();
         for (int i = blocks.size() - 1; i >= 0; i--) { // only the last value of a key
             for (StateEntry entry : blocks.get(i).entries()) {
@@ -169,58 +170,48 @@ final class SqlWriter {
             }
         }
         BlockRef last = blocks.get(blocks.size() - 1).block();
-        return new Mark(last.height(), last.hash(), from.events(), from.skipped());
+        return from.withState(last.height(), last.hash());
     }
 
     /** Rows that stay are updated, not deleted and inserted, so that the host's foreign keys hold. */
     private Mark reload(Mark from) throws SQLException {
-        if (from.height() >= 0) {
-            requireSameHistory(
-                    from,
-                    ledger.block(from.height()).join().map(FinalBlock::hash).orElse(from.hash()));
-        }
+        List<SqlTable> ofState =
+                tables.values().stream().filter(table -> !table.log()).toList();
         try (LedgerState.StateScan scan = ledger.state().scan()) {
             long height = scan.at().height();
             LOG.info("filling the database with the whole state of block {}", height);
-            scan.forEach(entry -> write(entry, height));
-            flush();
-            for (SqlTable table : tables.values()) {
-                if (!table.log()) {
-                    catalog.execute("delete from " + table.name() + " where block_height <> ?", height);
-                }
+            for (SqlTable table : ofState) {
+                rejected.dropFrom(table, Bytes.EMPTY);
+                // Rows of another block with this height must not pass as new.
+                sql.execute(
+                        "update " + table.name() + " set block_height = ? where block_height = ?", height + 1, height);
             }
-            return new Mark(height, scan.at().hash(), from.events(), from.skipped());
-        }
-    }
-
-    private static void requireSameHistory(Mark mark, Hash here) throws SQLException {
-        if (!mark.hash().equals(here)) {
-            throw new SQLException(
-                    "the database has another block " + mark.height() + " than this node; drop the projection's tables",
-                    MISMATCH);
+            scan.forEach(entry -> write(entry, height));
+            for (SqlTable table : ofState) {
+                rows.removeObsolete(table, Bytes.EMPTY, written -> written != height);
+            }
+            return from.withState(height, scan.at().hash());
         }
     }
 
     private void write(StateEntry entry, long height) {
         SchemaDecoder decoder = schemas.get(entry.contract());
         try {
-            SchemaDecoder.Entry read = decoder == null
-                    ? null
-                    : decoder.entry(entry.key(), entry.value()).orElse(null);
-            if (read == null) {
+            Optional<SchemaDecoder.Entry> read =
+                    decoder == null ? Optional.empty() : decoder.entry(entry.key(), Optional.empty());
+            if (read.isEmpty()) {
                 return;
             }
-            String table = entry.contract() + "/" + read.table().name();
-            stepsUntilErasing = table.equals("attachments/orders") ? 0 : stepsUntilErasing;
-            if (read.value().isEmpty()) {
-                removals.computeIfAbsent(table, unused -> new ArrayList<>())
-                        .add(List.of(entry.key().toArray()));
-                return;
+            SqlTable.Source source =
+                    new SqlTable.Source(entry.contract(), read.get().table().name());
+            SqlTable table = tables.get(source.id());
+            if (entry.value().isEmpty()) {
+                rows.remove(table, entry.key());
+            } else {
+                Row row = new Row(
+                        entry.key(), entry.value().get(), height, Optional.empty(), Optional.empty(), Optional.empty());
+                rows.put(table, source, row);
             }
-            Map<String, Object> fields = new HashMap<>(Map.of(SqlTable.HEIGHT.id(), height));
-            SqlColumn.flatten("key", read.table().key(), read.key(), fields);
-            SqlColumn.flatten("value", read.table().value(), read.value().get(), fields);
-            put(table, entry.key(), entry.value().orElseThrow(), fields);
         } catch (MalformedException e) {
             if (!warned) {
                 LOG.warn(
@@ -232,17 +223,17 @@ final class SqlWriter {
         }
     }
 
-    private Mark writeEvents(Mark mark) {
+    private Mark writeEvents(Mark mark) throws SQLException {
         long done = mark.events();
         long skipped = mark.skipped();
-        for (int blocks = 0, receipts = 0;
-                done < mark.height() && blocks < MAX_BLOCKS && receipts < MAX_RECEIPTS;
-                blocks++) {
+        List<LoggedBlock> logged = new ArrayList<>();
+        int receipts = 0;
+        while (done < mark.height() && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
             Optional<FinalBlock> block = ledger.block(done + 1).join();
             if (block.isPresent()) {
                 write(block.get());
                 receipts += block.get().receipts().size();
-                done++;
+                logged.add(new LoggedBlock(++done, block.get().hash()));
             } else {
                 long pruned = Math.min(ledger.firstKept() - 1, mark.height()) - done;
                 if (pruned <= 0) {
@@ -256,67 +247,48 @@ final class SqlWriter {
                 done += pruned;
             }
         }
-        return new Mark(mark.height(), mark.hash(), done, skipped);
+        position.log(logged);
+        return mark.withEvents(done, skipped);
     }
 
     private void write(FinalBlock block) {
         int index = 0;
         for (Receipt receipt : block.receipts()) {
+            AccountId sender =
+                    block.block().transactions().get(receipt.index()).body().sender();
             for (ContractEvent event : receipt.events()) {
-                String contract = event.contract().name();
-                Optional<RecordValue> read = read(event);
-                RecordValue value =
-                        read.orElseGet(() -> new RecordValue(SqlCatalog.OTHER_EVENT, List.of(contract, event.name())));
-                Map<String, Object> fields = new HashMap<>(Map.of(SqlTable.HEIGHT.id(), block.height()));
-                SqlColumn.flatten("time", FieldType.Basic.INSTANT, block.timestamp(), fields);
-                SqlColumn.flatten("transaction", FieldType.Basic.HASH, receipt.transactionId(), fields);
-                SqlColumn.flatten(
-                        "sender",
-                        FieldType.Basic.ACCOUNT,
-                        block.block().transactions().get(receipt.index()).body().sender(),
-                        fields);
-                SqlColumn.flatten("value", value.type(), value, fields);
-                Bytes key =
-                        new CanonicalWriter(12).u64(block.height()).u32(index++).toBytes();
-                put(read.isPresent() ? contract + "/" + event.name() : "", key, event.data(), fields);
+                Row row = new Row(
+                        eventKey(block.height(), index++),
+                        event.data(),
+                        block.height(),
+                        Optional.of(receipt.transactionId()),
+                        Optional.of(block.timestamp()),
+                        Optional.of(sender));
+                SqlTable.Source source = new SqlTable.Source(event.contract().name(), event.name());
+                if (!putEvent(tables.get(source.id()), source, row)) {
+                    putEvent(tables.get(SqlTable.OTHER_EVENTS), source, row);
+                }
             }
         }
     }
 
-    private Optional<RecordValue> read(ContractEvent event) {
-        SchemaDecoder decoder = schemas.get(event.contract().name());
+    /** Returns false if the table is null or does not describe the event. */
+    private boolean putEvent(SqlTable table, SqlTable.Source source, Row row) {
+        if (table == null || !table.log() || table.fields().isEmpty()) {
+            return false;
+        }
         try {
-            return decoder == null ? Optional.empty() : Optional.of(decoder.event(event));
+            rows.put(table, source, row);
+            return true;
         } catch (MalformedException e) {
-            return Optional.empty();
+            return false;
         }
     }
 
-    private void put(String table, Bytes key, Bytes value, Map<String, Object> fields) {
-        puts.computeIfAbsent(table, unused -> new ArrayList<>())
-                .add(tables.get(table).row(key, value, fields));
-        buffered += 3 * value.size() + 100 * fields.size();
-        if (buffered > MAX_BUFFERED_BYTES) {
-            flush();
-        }
-    }
-
-    private void flush() {
-        if (cancelled.getAsBoolean()) {
-            throw new LedgerClosedException();
-        }
-        try {
-            for (var rows : removals.entrySet()) {
-                tables.get(rows.getKey()).remove(connection, rows.getValue());
-            }
-            for (var rows : puts.entrySet()) {
-                tables.get(rows.getKey()).put(connection, rows.getValue());
-            }
-        } catch (SQLException e) {
-            throw new LedgerException("rows cannot be written", e);
-        }
-        removals.clear();
-        puts.clear();
-        buffered = 0;
+    private static Bytes eventKey(long height, int index) {
+        return new CanonicalWriter(Long.BYTES + Integer.BYTES)
+                .u64(height)
+                .u32(index)
+                .toBytes();
     }
 }

@@ -24,6 +24,7 @@ public final class Postgres implements AutoCloseable {
     private final Path programs = programs().orElseThrow(() -> new IOException("PostgreSQL's initdb is not installed"));
     private final Path directory = Files.createTempDirectory("tallystick-postgres-");
     private final PGSimpleDataSource source = new PGSimpleDataSource();
+    private final List<Process> poolers = new ArrayList<>();
     private Process server;
 
     public Postgres() throws Exception {
@@ -64,6 +65,48 @@ public final class Postgres implements AutoCloseable {
 
     public PGSimpleDataSource source() {
         return source;
+    }
+
+    /** Another database or user of this server; all users have the same password. */
+    public PGSimpleDataSource source(String database, String user) {
+        PGSimpleDataSource other = new PGSimpleDataSource();
+        other.setURL("jdbc:postgresql://127.0.0.1:" + source.getPortNumbers()[0] + "/" + database + "?sslmode=disable");
+        other.setUser(user);
+        other.setPassword(source.getPassword());
+        return other;
+    }
+
+    /** PgBouncer, in Debian's place or on the path. */
+    public static Optional<Path> poolerProgram() {
+        return Stream.of(("/usr/sbin" + File.pathSeparator + System.getenv("PATH")).split(File.pathSeparator))
+                .map(place -> Path.of(place, "pgbouncer"))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /** Starts PgBouncer with one connection to a database, which its clients get for one transaction at a time. */
+    public PGSimpleDataSource pooler(String database, String user) throws IOException {
+        PGSimpleDataSource pooled = source(database, user);
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            pooled.setPortNumbers(new int[] {free.getLocalPort()});
+        }
+        Files.writeString(directory.resolve("users"), '"' + user + "\" \"" + source.getPassword() + "\"\n");
+        Files.write(
+                directory.resolve("pooler.ini"),
+                List.of(
+                        "[databases]",
+                        database + " = host=127.0.0.1 port=" + source.getPortNumbers()[0],
+                        "[pgbouncer]",
+                        "listen_addr = 127.0.0.1",
+                        "listen_port = " + pooled.getPortNumbers()[0],
+                        "unix_socket_dir =",
+                        "auth_type = plain",
+                        "auth_file = users",
+                        "pool_mode = transaction",
+                        "default_pool_size = 1",
+                        "ignore_startup_parameters = extra_float_digits"));
+        poolers.add(run(poolerProgram().orElseThrow().toString(), "pooler.ini"));
+        return pooled;
     }
 
     /** Starts the server, and waits until it has recovered. */
@@ -109,6 +152,9 @@ public final class Postgres implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
+        for (Process pooler : poolers) {
+            pooler.destroyForcibly().waitFor();
+        }
         run("pg_ctl", "stop", "-D", "data", "-m", "immediate").waitFor();
         kill();
         try (Stream<Path> all = Files.walk(directory)) {

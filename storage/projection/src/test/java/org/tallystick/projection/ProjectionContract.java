@@ -14,29 +14,48 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerStores;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.Comparison;
 import org.tallystick.api.Projection.Filter;
 import org.tallystick.api.Projection.Selection;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** What holds in every database. */
-@Timeout(120)
+@Timeout(240)
 @SuppressWarnings("SameNameButDifferent") // two versions of a contract
 abstract class ProjectionContract {
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
     @TempDir
     Path directory;
 
@@ -52,13 +71,18 @@ abstract class ProjectionContract {
 
     static Projection inStep(Ledger ledger) {
         Projection projection = ledger.service(Projection.class).orElseThrow();
-        await().atMost(Duration.ofSeconds(60))
+        await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(projection.lag())
                         .matches(lag -> lag.blocks() == 0 && lag.problem().isEmpty()));
         return projection;
     }
 
-    private static Selection given(String order, boolean descending, Optional<String> after, Filter... where) {
+    static void awaitHealth(Ledger ledger, String text) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ledger.health().describe()).contains(text));
+    }
+
+    static Selection given(String order, boolean descending, Optional<String> after, Filter... where) {
         return new Selection(
                 new ContractId("grants"), "given", List.of(where), Optional.ofNullable(order), descending, after, 3);
     }
@@ -154,16 +178,193 @@ abstract class ProjectionContract {
     void aFailureBetweenRowsLeavesNoneOfThemAndDelaysNoBlock() throws Exception {
         try (Ledger ledger = open()) {
             inStep(ledger);
-            sql("alter table ledger_grants_given add constraint small check (amount < 5)");
+            failLoggingBlocks();
             call(ledger, grant(1, 9, "secret"));
-            await().until(() -> ledger.health().describe().contains("a statement failed"));
+            awaitHealth(ledger, "a statement failed");
             call(ledger, grant(2, 1, ""));
             assertThat(ledger.health().describe()).contains("2 blocks").doesNotContain("secret");
             assertThat(sql("select 1 from ledger_grants_given_events")).isEmpty();
-            sql("alter table ledger_grants_given drop constraint small");
+            sql("alter table ledger_blocks drop constraint early");
             inStep(ledger);
             assertThat(sql("select amount from ledger_grants_given_events order by row_key"))
                     .containsExactly("9", "1");
+        }
+    }
+
+    private void failLoggingBlocks() throws SQLException {
+        sql("alter table ledger_blocks add constraint early check (block_height < 1)");
+    }
+
+    @Test
+    void aRowThatTheHostRejectsStopsNoOtherAndIsTriedAgain() throws Exception {
+        try (Ledger ledger = open()) {
+            call(ledger, grant(1, 1, "referenced"));
+            inStep(ledger);
+            sql("alter table ledger_grants_given add constraint small check (amount < 5)");
+            sql("alter table ledger_grants_given_events add constraint tiny check (amount < 5)");
+            sql("create table remarks (grant_key bytea references ledger_grants_given)");
+            sql("insert into remarks select row_key from ledger_grants_given");
+
+            Town.decide(ledger, grant(2, 9, "secret"), grant(3, 1, ""), grant(4, 8, ""), new Grants.Withdraw(1));
+            inStep(ledger);
+            call(ledger, grant(4, 2, "replaces a rejected one"));
+            inStep(ledger);
+
+            assertThat(sql("select id from ledger_grants_given order by id")).containsExactly("1", "3", "4");
+            assertThat(ledger.health().describe())
+                    .contains("ledger_grants_given=2", "ledger_grants_given_events=2")
+                    .doesNotContain("secret");
+
+            sql("alter table ledger_grants_given drop constraint small");
+            sql("alter table ledger_grants_given_events drop constraint tiny");
+            sql("drop table remarks");
+            await().atMost(PATIENCE).until(() -> !ledger.health().describe().contains("rejects"));
+            assertThat(sql("select id, amount from ledger_grants_given order by id"))
+                    .containsExactly("2 9", "3 1", "4 2");
+            assertThat(sql("select amount from ledger_grants_given_events order by row_key"))
+                    .containsExactly("1", "9", "1", "8", "2");
+        }
+    }
+
+    @Test
+    void aDroppedTableIsWrittenAgainAndOneOfTheHostIsLeftAlone() throws Exception {
+        sql("create table ledger_token_balances (own varchar)");
+        try (Ledger ledger = open()) {
+            call(ledger, grant(1, 1, ""));
+            Projection lists = inStep(ledger);
+
+            sql("drop table ledger_grants_given");
+            sql("alter table ledger_grants_given_events drop column amount");
+
+            await().atMost(PATIENCE)
+                    .ignoreExceptionsInstanceOf(LedgerBusyException.class)
+                    .until(() -> lists.list(given(null, false, Optional.empty()))
+                                    .rows()
+                                    .size()
+                            == 1);
+            assertThat(sql("select amount from ledger_grants_given_events")).containsExactly("1");
+            assertThat(sql("select own from ledger_token_balances")).isEmpty();
+            assertThat(sql("select amount from ledger_token_balances_2")).isEmpty();
+        }
+    }
+
+    @Test
+    @LongRun
+    void whateverASchemaAllowsIsFoundAgainByFiltersAndInOrder() throws Exception {
+        try (var keepsAnEmbeddedDatabaseOpen = source().getConnection()) {
+            for (int seed = 0; seed < RunLength.of(6, 60); seed++) {
+                new RoundTrip(seed).check(source(), seed % 6 == 1);
+            }
+        }
+    }
+
+    /** The words of this database's SQL that might not serve as names, in any case. */
+    abstract List<String> keywords() throws SQLException;
+
+    @Test
+    void aFieldCanBeNamedAsAnyKeyword() throws Exception {
+        Pattern separator = Pattern.compile("_(.)");
+        List<String> names = keywords().stream()
+                .map(word -> separator
+                        .matcher(word.toLowerCase(Locale.ROOT))
+                        .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT)))
+                .filter(name -> name.matches("[a-z][A-Za-z0-9]*"))
+                .toList();
+        assertThat(names).hasSizeGreaterThan(50);
+
+        new RoundTrip(0).checkNames(source(), names);
+    }
+
+    /** Replaces the node's store by a backup; its attachments stay. */
+    private Path restore(Path backup, Genesis genesis) {
+        Path restored = directory.resolve("restored");
+        LedgerStores.restore(backup, RocksDbStorage.at(restored.resolve("store")), genesis);
+        return restored;
+    }
+
+    @Test
+    void afterARestoreTheLostHistoryLeavesTheListsAndNoReceiptPrecedesTheDerivedRow() throws Exception {
+        InMemoryAttachments files = new InMemoryAttachments();
+        SqlProjection first = SqlProjection.into(source());
+        Path backup = directory.resolve("backup");
+        Genesis genesis;
+        Hash bill;
+        try (Ledger ledger =
+                Town.node(directory).attachments(files, files).service(first).open()) {
+            genesis = ledger.genesis();
+            bill = deposit(ledger);
+            sql("create table children (bill varchar primary key)");
+            sql("insert into children values ('" + bill + "'), (upper('" + bill + "')), ('other')");
+            call(ledger, grant(0, 1, "kept"));
+            ledger.operations().backup(backup).join();
+            IntStream.rangeClosed(1, 10).forEach(order -> call(ledger, grant(order, 1, "lost")));
+            inStep(ledger);
+        }
+        SqlProjection second = SqlProjection.into(source()).erasing("children", "bill");
+        try (Ledger ledger = Town.node(restore(backup, genesis))
+                .attachments(files, files)
+                .service(second)
+                .open()) {
+            inStep(ledger); // the only validator needs no new block to know
+            assertThat(sql("select note from ledger_grants_given")).containsExactly("kept");
+            assertThat(sql("select note from ledger_grants_given_events")).containsExactly("kept");
+
+            sql("alter table children rename to hidden");
+            Town.decide(ledger, new Erase(List.of(bill)), grant(1, 1, "new"));
+            awaitHealth(ledger, "confirms no erasure");
+            await().atMost(PATIENCE)
+                    .until(() -> second.list(given(null, false, Optional.empty()))
+                                    .rows()
+                                    .size()
+                            == 2);
+            assertThat(second.lag().blocks()).isPositive();
+            assertThat(isConfirmed(ledger)).isFalse();
+
+            sql("alter table hidden rename to children");
+            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            assertThat(sql("select bill from children")).containsExactly("other");
+        }
+    }
+
+    static Hash deposit(Ledger ledger) {
+        DataClass benefits = new DataClass("Town hall", "benefits");
+        Town.decide(ledger, new SetClass(benefits, 30, List.of(ledger.nodeId().key())));
+        return ledger.account(Town.FAMILY)
+                .call(new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scan"))))))
+                .join()
+                .resultOrThrow();
+    }
+
+    static boolean isConfirmed(Ledger ledger) {
+        return ledger.query(new ReceiptOf(1)).join().orElseThrow().missing().isEmpty();
+    }
+
+    @Test
+    void aDatabaseAheadOfTheNodeIsNamedServesNoListAndIsRebuiltWithTheNextBlock() throws Exception {
+        Path backup = directory.resolve("backup");
+        Genesis genesis;
+        try (Ledger ledger = open()) {
+            genesis = ledger.genesis();
+            call(ledger, grant(0, 1, "kept"));
+            ledger.operations().backup(backup).join();
+            IntStream.rangeClosed(1, 4).forEach(order -> call(ledger, grant(order, 1, "lost")));
+            inStep(ledger);
+        }
+        sql("update ledger_position set sole_validator = false"); // as in a cluster, where the node may still catch up
+        SqlProjection lists = SqlProjection.into(source());
+        try (Ledger ledger = Town.node(restore(backup, genesis)).service(lists).open()) {
+            awaitHealth(ledger, "but this node only block");
+            assertThat(lists.lag().blocks()).isPositive();
+            assertThatThrownBy(() -> lists.list(given(null, false, Optional.empty())))
+                    .isInstanceOf(LedgerBusyException.class);
+            assertThat(sql("select 1 from ledger_grants_given")).hasSize(5);
+
+            call(ledger, grant(9, 1, "new"));
+
+            inStep(ledger);
+            assertThat(sql("select note from ledger_grants_given order by id")).containsExactly("kept", "new");
+            assertThat(sql("select note from ledger_grants_given_events order by row_key"))
+                    .containsExactly("kept", "new");
         }
     }
 
@@ -206,6 +407,12 @@ abstract class ProjectionContract {
             inStep(ledger);
             assertThat(sql("select record_type, age, age_2, block_height_2 from ledger_pets_all order by id"))
                     .containsExactly("Dog 3 null null", "Cat null old 4");
+            for (String age : List.of("3", "old")) { // one path, with another type in each record
+                List<Filter> where = List.of(new Filter("value.age", Comparison.EQ, age));
+                Selection pets = new Selection(
+                        new ContractId("pets"), "all", where, Optional.empty(), false, Optional.empty(), 9);
+                assertThat(inStep(ledger).list(pets).rows()).hasSize(1);
+            }
         }
     }
 }

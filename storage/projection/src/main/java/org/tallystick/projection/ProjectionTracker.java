@@ -1,0 +1,123 @@
+package org.tallystick.projection;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Ledger;
+import org.tallystick.projection.SqlPosition.Mark;
+
+/**
+ * Runs the writer, and works out what the node may rely on. The node confirms an erasure on the strength of that, so a block
+ * counts only once the node has a block with the same hash, and the rows derived from attachments erased until then are gone.
+ * For one thread and one connection.
+ */
+final class ProjectionTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(ProjectionTracker.class);
+
+    /** A faster node that shares the database is this far ahead without a fault. */
+    private static final long AHEAD_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final Ledger ledger;
+    private final SqlSession sql;
+    private final SqlPosition position;
+    private final SqlWriter writer;
+    private final DerivedRows derived;
+    private final LongSupplier nanoTime;
+    private Mark verified = Mark.NONE;
+    private Optional<Mark> awaited = Optional.empty(); // a position of the database that the node has not reached
+    private long awaitedSince;
+    private Optional<String> erasureProblem = Optional.empty();
+
+    /**
+     * The outcome of a step.
+     *
+     * @param verified the last position that the node may rely on
+     * @param moved whether the database has moved, so that another step may follow at once
+     * @param rejected the number of rejected rows by table
+     */
+    record Status(
+            Mark verified,
+            boolean moved,
+            Optional<String> problem,
+            Map<String, SqlTable> tables,
+            Map<String, Long> rejected) {
+        static final Status UNKNOWN = new Status(Mark.NONE, false, Optional.empty(), Map.of(), Map.of());
+    }
+
+    ProjectionTracker(
+            Ledger ledger,
+            SqlSession sql,
+            List<DerivedRows.Reference> references,
+            BooleanSupplier cancelled,
+            LongSupplier nanoTime) {
+        this.ledger = ledger;
+        this.sql = sql;
+        this.position = new SqlPosition(sql, ledger);
+        this.writer = new SqlWriter(ledger, sql, position, cancelled);
+        this.derived = new DerivedRows(sql, position, references);
+        this.nanoTime = nanoTime;
+    }
+
+    /** Makes the next step look for missing tables and columns. */
+    void checkTables() {
+        writer.checkTables();
+    }
+
+    Status step() throws SQLException {
+        SqlWriter.Step step = writer.step();
+        Mark stored = step.mark();
+        long head = ledger.head().height();
+        Optional<String> problem = Optional.empty();
+        if (stored.height() > head) {
+            problem = whileAhead(step, head);
+        } else if (position.isOnChain(stored)) {
+            awaited = Optional.empty();
+            verify(stored, step);
+        } else if (stored.height() >= 0) {
+            verified = Mark.NONE;
+            problem = Optional.of("the database has another block " + stored.height()
+                    + " than this node; it is rebuilt as soon as the node is in step with the validators");
+        }
+        return new Status(verified, step.moved(), problem.or(() -> erasureProblem), writer.tables(), step.rejected());
+    }
+
+    private Optional<String> whileAhead(SqlWriter.Step step, long head) throws SQLException {
+        if (awaited.isPresent() && awaited.get().height() <= head) {
+            if (position.isOnChain(awaited.get())) {
+                verify(awaited.get(), step);
+            }
+            awaited = Optional.empty();
+        }
+        if (awaited.isEmpty()) {
+            awaited = Optional.of(step.mark());
+            awaitedSince = nanoTime.getAsLong();
+        }
+        if (position.isOnChain(verified) && nanoTime.getAsLong() - awaitedSince < AHEAD_GRACE_NANOS) {
+            return Optional.empty();
+        }
+        verified = position.isOnChain(verified) ? verified : Mark.NONE;
+        return Optional.of("the database has block " + step.mark().height() + ", but this node only block " + head
+                + "; if the ledger has lost blocks, the database is rebuilt with the next block");
+    }
+
+    private void verify(Mark mark, SqlWriter.Step step) throws SQLException {
+        try {
+            derived.eraseUpTo(mark, writer.tables(), step.rejected());
+            verified = mark;
+            erasureProblem = Optional.empty();
+        } catch (SQLException e) {
+            sql.rollback();
+            if (erasureProblem.isEmpty()) {
+                LOG.warn("rows derived from erased attachments cannot be deleted", e);
+            }
+            erasureProblem = Optional.of(
+                    "derived rows cannot be deleted, so this node confirms no erasure: " + SqlFaults.describe(e));
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package org.tallystick.projection;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.tallystick.api.Projection.Row;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * The quarantine of changes that the database has rejected, because of a constraint, index or trigger of the host. It has the
+ * latest change of each such row, with all that another attempt needs.
+ */
+final class RejectedRows {
+    static final String TABLE = "rejected";
+    static final String COLUMNS = "table_name varchar, row_key bytea, sql_state varchar not null,"
+            + " contract varchar, record_name varchar, row_value bytea, block_height bigint, block_time_ms bigint,"
+            + " transaction_id varchar(64), transaction_sender varchar(64), primary key (table_name, row_key)";
+
+    private static final int MAX_RETRIED = 64;
+
+    private final SqlSession sql;
+    private final String name;
+    private String lastTable = ""; // with the next field, where the next attempts go on
+    private Bytes lastKey = Bytes.EMPTY;
+
+    /** A row to write. */
+    record Put(SqlTable.Source source, Row row) {}
+
+    /**
+     * A change of one row.
+     *
+     * @param table its name in the database
+     * @param put empty for a removal
+     */
+    record Change(String table, Bytes key, Optional<Put> put) {}
+
+    RejectedRows(SqlSession sql) {
+        this.sql = sql;
+        this.name = sql.prefixed(TABLE);
+    }
+
+    /** The number of rejected changes, by the name of each table that has any. */
+    Map<String, Long> counts() throws SQLException {
+        Map<String, Long> counts = new TreeMap<>();
+        sql.query(
+                        "select table_name, count(*) from " + name + " group by table_name",
+                        row -> Map.entry(row.getString(1), row.getLong(2)))
+                .forEach(count -> counts.put(count.getKey(), count.getValue()));
+        return counts;
+    }
+
+    void add(Change change, String sqlState) throws SQLException {
+        Optional<SqlTable.Source> source = change.put().map(Put::source);
+        Optional<Row> row = change.put().map(Put::row);
+        sql.execute(
+                "insert into " + name + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                change.table(),
+                change.key().toArray(),
+                sqlState,
+                source.map(SqlTable.Source::contract).orElse(null),
+                source.map(SqlTable.Source::name).orElse(null),
+                row.map(Row::value).map(Bytes::toArray).orElse(null),
+                row.map(Row::height).orElse(null),
+                row.flatMap(Row::time).map(Instant::toEpochMilli).orElse(null),
+                row.flatMap(Row::transaction).map(Hash::toHex).orElse(null),
+                row.flatMap(Row::sender).map(AccountId::toString).orElse(null));
+    }
+
+    /** Drops the rejected changes that later ones replace. */
+    void dropReplacedBy(List<Change> later) throws SQLException {
+        sql.batch(
+                "delete from " + name + " where table_name = ? and row_key = ?",
+                later.stream()
+                        .map(change ->
+                                List.<Object>of(change.table(), change.key().toArray()))
+                        .toList());
+    }
+
+    /** Drops the rejected changes of a table from a key on. */
+    void dropFrom(SqlTable table, Bytes key) throws SQLException {
+        sql.execute("delete from " + name + " where table_name = ? and row_key >= ?", table.name(), key.toArray());
+    }
+
+    /** Some changes to try again; successive calls go round all of them. */
+    List<Change> next() throws SQLException {
+        List<Change> changes = sql.query(
+                "select table_name, row_key, contract, record_name, row_value, block_height, transaction_id,"
+                        + " block_time_ms, transaction_sender from " + name
+                        + " where (table_name, row_key) > (?, ?) order by table_name, row_key limit " + MAX_RETRIED,
+                RejectedRows::read,
+                lastTable,
+                lastKey.toArray());
+        boolean atEnd = changes.size() < MAX_RETRIED;
+        lastTable = atEnd ? "" : changes.get(MAX_RETRIED - 1).table();
+        lastKey = atEnd ? Bytes.EMPTY : changes.get(MAX_RETRIED - 1).key();
+        return changes;
+    }
+
+    private static Change read(ResultSet found) throws SQLException {
+        Bytes key = Bytes.wrap(found.getBytes(2));
+        if (found.getString(3) == null) {
+            return new Change(found.getString(1), key, Optional.empty());
+        }
+        Row row = new Row(
+                key,
+                Bytes.wrap(found.getBytes(5)),
+                found.getLong(6),
+                Optional.ofNullable(found.getString(7)).map(Hash::fromHex),
+                Optional.ofNullable(found.getObject(8, Long.class)).map(Instant::ofEpochMilli),
+                Optional.ofNullable(found.getString(9)).map(AccountId::fromHex));
+        SqlTable.Source source = new SqlTable.Source(found.getString(3), found.getString(4));
+        return new Change(found.getString(1), key, Optional.of(new Put(source, row)));
+    }
+}

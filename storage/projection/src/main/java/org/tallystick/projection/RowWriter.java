@@ -1,0 +1,194 @@
+package org.tallystick.projection;
+
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.Projection.Row;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
+import org.tallystick.projection.RejectedRows.Change;
+import org.tallystick.projection.RejectedRows.Put;
+
+/**
+ * Writes and removes rows in batches. A change that the database rejects goes to {@link RejectedRows}, and all others are
+ * written: any account can choose a value that a constraint or an index of the host does not take. Between two flushes a row
+ * changes at most once.
+ */
+final class RowWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(RowWriter.class);
+    private static final int MAX_BUFFERED_BYTES = 4 << 20;
+    private static final int BYTES_PER_VALUE = 100;
+    private static final int KEYS_PER_QUERY = 10_000;
+
+    /** Bad data, a constraint, a trigger's change, a check option, a limit such as an index's, and a raised exception. */
+    private static final Set<String> CLASSES_OF_ONE_ROW = Set.of("22", "23", "27", "44", "54", "P0");
+
+    private final SqlSession sql;
+    private final RejectedRows rejected;
+    private final BooleanSupplier cancelled;
+    private final Map<String, SqlTable> tablesByName = new HashMap<>();
+    private final Map<String, List<Pending>> puts = new TreeMap<>();
+    private final Map<String, List<Pending>> removals = new TreeMap<>();
+    private final Set<String> withRejections = new HashSet<>();
+    private long buffered;
+
+    /** A change with the values of its statement. */
+    private record Pending(Change change, List<Object> values) {}
+
+    /** For one transaction. */
+    RowWriter(SqlSession sql, Map<String, SqlTable> tables, RejectedRows rejected, BooleanSupplier cancelled)
+            throws SQLException {
+        this.sql = sql;
+        this.rejected = rejected;
+        this.cancelled = cancelled;
+        tables.values().forEach(table -> tablesByName.put(table.name(), table));
+        withRejections.addAll(rejected.counts().keySet());
+    }
+
+    /** Inserts or replaces a row; changes nothing if the table's schema does not describe it. */
+    void put(SqlTable table, SqlTable.Source source, Row row) throws MalformedException {
+        Change change = new Change(table.name(), row.key(), Optional.of(new Put(source, row)));
+        buffer(puts, new Pending(change, table.values(source, row)));
+    }
+
+    void remove(SqlTable table, Bytes key) {
+        buffer(removals, new Pending(new Change(table.name(), key, Optional.empty()), List.of(key.toArray())));
+    }
+
+    private void buffer(Map<String, List<Pending>> kind, Pending pending) {
+        kind.computeIfAbsent(pending.change().table(), unused -> new ArrayList<>())
+                .add(pending);
+        for (Object value : pending.values()) {
+            buffered += BYTES_PER_VALUE;
+            if (value instanceof String text) {
+                buffered += text.length();
+            } else if (value instanceof byte[] bytes) {
+                buffered += 2L * bytes.length;
+            }
+        }
+        if (buffered > MAX_BUFFERED_BYTES) {
+            flush();
+        }
+    }
+
+    /** Removes the rows from a key on whose height is obsolete, except those whose replacement has been rejected. */
+    void removeObsolete(SqlTable table, Bytes firstKey, LongPredicate obsolete) throws SQLException {
+        record Found(Bytes key, long height, boolean quarantined) {}
+        flush();
+        Bytes from = firstKey;
+        List<Found> page;
+        do {
+            page = sql.query(
+                    "select t.row_key, t.block_height, exists (select 1 from " + sql.prefixed(RejectedRows.TABLE)
+                            + " r where r.table_name = ? and r.row_key = t.row_key) from " + table.name()
+                            + " t where t.row_key >= ? order by t.row_key limit " + (KEYS_PER_QUERY + 1),
+                    row -> new Found(Bytes.wrap(row.getBytes(1)), row.getLong(2), row.getBoolean(3)),
+                    table.name(),
+                    from.toArray());
+            for (Found row : page.subList(0, Math.min(page.size(), KEYS_PER_QUERY))) {
+                if (obsolete.test(row.height()) && !row.quarantined()) {
+                    remove(table, row.key());
+                }
+            }
+            flush();
+            from = page.isEmpty() ? from : page.get(page.size() - 1).key();
+        } while (page.size() > KEYS_PER_QUERY);
+    }
+
+    /** Tries some rejected changes again. */
+    void retryRejected() throws SQLException {
+        if (withRejections.isEmpty()) {
+            return;
+        }
+        for (Change change : rejected.next()) {
+            SqlTable table = tablesByName.get(change.table());
+            try {
+                if (table == null) { // dropped, and of no version in force
+                    rejected.dropReplacedBy(List.of(change));
+                } else if (change.put().isEmpty()) {
+                    remove(table, change.key());
+                } else if (!table.fields().isEmpty()) {
+                    put(table, change.put().get().source(), change.put().get().row());
+                }
+            } catch (MalformedException e) {
+                LOG.debug("a rejected row of {} waits for a node with its schema", change.table(), e);
+            }
+        }
+        flush();
+    }
+
+    /** Sends what is buffered; a failure of the database is the cause of a {@link LedgerException}. */
+    void flush() {
+        if (cancelled.getAsBoolean()) {
+            throw new LedgerClosedException();
+        }
+        try {
+            for (Map<String, List<Pending>> kind : List.of(removals, puts)) {
+                for (Map.Entry<String, List<Pending>> batch : kind.entrySet()) {
+                    if (withRejections.contains(batch.getKey())) {
+                        rejected.dropReplacedBy(
+                                batch.getValue().stream().map(Pending::change).toList());
+                    }
+                    writeOrQuarantine(tablesByName.get(batch.getKey()), batch.getValue());
+                }
+                kind.clear();
+            }
+        } catch (SQLException e) {
+            throw new LedgerException("rows cannot be written", e);
+        }
+        buffered = 0;
+    }
+
+    /** Halves a batch that fails until it has the rows that cause it. */
+    private void writeOrQuarantine(SqlTable table, List<Pending> batch) throws SQLException {
+        Optional<SQLException> rejection = attempt(table, batch);
+        if (rejection.isEmpty()) {
+            return;
+        }
+        if (batch.size() > 1) {
+            writeOrQuarantine(table, batch.subList(0, batch.size() / 2));
+            writeOrQuarantine(table, batch.subList(batch.size() / 2, batch.size()));
+            return;
+        }
+        if (withRejections.add(table.name())) {
+            LOG.warn("the database rejects a row of {}; the other rows go on", table.name(), rejection.get());
+        }
+        rejected.add(batch.get(0).change(), rejection.get().getSQLState());
+    }
+
+    private Optional<SQLException> attempt(SqlTable table, List<Pending> batch) throws SQLException {
+        List<List<Object>> values = batch.stream().map(Pending::values).toList();
+        Savepoint before = sql.connection().setSavepoint();
+        Optional<SQLException> rejection = Optional.empty();
+        try {
+            if (batch.get(0).change().put().isPresent()) {
+                sql.upsert(table.name(), table.columnNames(), values);
+            } else {
+                sql.batch("delete from " + table.name() + " where row_key = ?", values);
+            }
+        } catch (SQLException e) {
+            String state = Objects.requireNonNullElse(e.getSQLState(), "");
+            if (CLASSES_OF_ONE_ROW.stream().noneMatch(state::startsWith)) {
+                throw e;
+            }
+            sql.connection().rollback(before);
+            rejection = Optional.of(e);
+        }
+        sql.connection().releaseSavepoint(before);
+        return rejection;
+    }
+}

@@ -1,0 +1,178 @@
+package org.tallystick.projection;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.tallystick.api.Ledger;
+import org.tallystick.model.Hash;
+import org.tallystick.model.ValidatorSet;
+
+/**
+ * Where a database stands, and whether that is on this node's chain. Beside the position the database has the hash of each block
+ * whose events it has, so the block at which two histories part can be found, and older events are kept.
+ */
+final class SqlPosition {
+    static final String TABLE = "position";
+    static final String COLUMNS = "id integer primary key, chain_id varchar(64) not null, block_height bigint not null,"
+            + " block_hash varchar(64) not null, events_height bigint not null, skipped_blocks bigint not null,"
+            + " sole_validator boolean not null";
+    static final String BLOCKS = "blocks";
+    static final String BLOCKS_COLUMNS = "block_height bigint primary key, block_hash varchar(64) not null";
+
+    private final SqlSession sql;
+    private final Ledger ledger;
+
+    /**
+     * A position.
+     *
+     * @param height of the last block of the tables, or -1 when they must be filled
+     * @param hash of that block
+     * @param events the height of the last block of the logs, on the same chain
+     * @param skipped the number of blocks that the logs lack
+     * @param soleValidator whether the node that wrote it was the ledger's only validator
+     */
+    record Mark(long height, Hash hash, long events, long skipped, boolean soleValidator) {
+        static final Mark NONE = new Mark(-1, Hash.ZERO, -1, 0, false);
+
+        Mark withState(long newHeight, Hash newHash) {
+            return new Mark(newHeight, newHash, events, skipped, soleValidator);
+        }
+
+        Mark withEvents(long newEvents, long newSkipped) {
+            return new Mark(height, hash, newEvents, newSkipped, soleValidator);
+        }
+    }
+
+    /** A block whose events the database has. */
+    record LoggedBlock(long height, Hash hash) {}
+
+    SqlPosition(SqlSession sql, Ledger ledger) {
+        this.sql = sql;
+        this.ledger = ledger;
+    }
+
+    /** Makes the next writer fill the tables again, and the logs too if asked. */
+    static void forget(SqlSession sql, boolean events) throws SQLException {
+        sql.execute("update " + sql.prefixed(TABLE) + " set block_height = -1"
+                + (events ? ", events_height = 0, skipped_blocks = 0" : ""));
+    }
+
+    /** Reads the position; empty in a new database. */
+    Optional<Mark> read() throws SQLException {
+        return select("");
+    }
+
+    /** Reads the position, and keeps other writers out until the transaction ends. */
+    Mark lock() throws SQLException {
+        Optional<Mark> stored = select(" for update");
+        if (stored.isPresent()) {
+            return stored.get();
+        }
+        sql.execute(
+                "insert into " + sql.prefixed(TABLE) + " values (1, ?, -1, ?, 0, 0, false)",
+                ledger.chainId().toHex(),
+                Hash.ZERO.toHex());
+        return Mark.NONE.withEvents(0, 0);
+    }
+
+    private Optional<Mark> select(String locking) throws SQLException {
+        String columns = "chain_id, block_height, block_hash, events_height, skipped_blocks, sole_validator";
+        List<Mark> found = sql.query("select " + columns + " from " + sql.prefixed(TABLE) + locking, row -> {
+            if (!row.getString(1).equals(ledger.chainId().toHex())) {
+                throw new SQLException(
+                        sql.prefixed(TABLE) + " is of another ledger; use another database or prefix",
+                        SqlSession.MISMATCH);
+            }
+            return new Mark(
+                    row.getLong(2), Hash.fromHex(row.getString(3)), row.getLong(4), row.getLong(5), row.getBoolean(6));
+        });
+        return found.stream().findFirst();
+    }
+
+    void save(Mark mark) throws SQLException {
+        sql.execute(
+                "update " + sql.prefixed(TABLE) + " set block_height = ?, block_hash = ?, events_height = ?,"
+                        + " skipped_blocks = ?, sole_validator = ?",
+                mark.height(),
+                mark.hash().toHex(),
+                mark.events(),
+                mark.skipped(),
+                isSoleValidator());
+    }
+
+    void log(List<LoggedBlock> blocks) throws SQLException {
+        sql.upsert(
+                sql.prefixed(BLOCKS),
+                List.of("block_height", "block_hash"),
+                blocks.stream()
+                        .map(block ->
+                                List.<Object>of(block.height(), block.hash().toHex()))
+                        .toList());
+    }
+
+    void unlogAbove(long height) throws SQLException {
+        sql.execute("delete from " + sql.prefixed(BLOCKS) + " where block_height > ?", height);
+    }
+
+    /** Whether this node has the block of a mark. */
+    boolean isOnChain(Mark mark) {
+        return mark.height() >= 0 && ledger.blockHash(mark.height()).join().equals(Optional.of(mark.hash()));
+    }
+
+    /**
+     * If the database has blocks that the ledger has lost, the height up to which its events can stay.
+     *
+     * <p>A database that is merely ahead proves nothing: the node may catch up, or share it with a faster node. The proof is
+     * another block at some height; or that the only validator, which no node can be ahead of, lacks a block that it wrote.
+     */
+    OptionalLong lastHeightBeforeLoss(Mark mark) throws SQLException {
+        long head = ledger.head().height();
+        Optional<LoggedBlock> last = loggedUpTo(head);
+        if (last.isPresent() && isLost(last.get())) {
+            return OptionalLong.of(lastCommonBelow(last.get().height()));
+        }
+        boolean lost = mark.height() > head
+                ? mark.soleValidator() && isSoleValidator()
+                : mark.height() >= 0 && isLost(new LoggedBlock(mark.height(), mark.hash()));
+        return lost ? OptionalLong.of(head) : OptionalLong.empty();
+    }
+
+    private long lastCommonBelow(long lostHeight) throws SQLException {
+        long common = 0;
+        long lost = lostHeight;
+        while (lost - common > 1) {
+            long middle = common + (lost - common) / 2;
+            Optional<LoggedBlock> block = loggedUpTo(middle).filter(this::isLost);
+            if (block.isPresent()) {
+                lost = block.get().height();
+            } else {
+                common = middle;
+            }
+        }
+        return lost - 1;
+    }
+
+    private Optional<LoggedBlock> loggedUpTo(long height) throws SQLException {
+        return sql
+                .query(
+                        "select block_height, block_hash from " + sql.prefixed(BLOCKS)
+                                + " where block_height <= ? order by block_height desc limit 1",
+                        row -> new LoggedBlock(row.getLong(1), Hash.fromHex(row.getString(2))),
+                        height)
+                .stream()
+                .findFirst();
+    }
+
+    private boolean isLost(LoggedBlock block) {
+        return ledger.blockHash(block.height())
+                .join()
+                .filter(here -> !here.equals(block.hash()))
+                .isPresent();
+    }
+
+    private boolean isSoleValidator() {
+        ValidatorSet validators = ledger.config().validators();
+        return validators.size() == 1 && validators.indexOf(ledger.nodeId()).isPresent();
+    }
+}

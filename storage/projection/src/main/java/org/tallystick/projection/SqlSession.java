@@ -1,0 +1,205 @@
+package org.tallystick.projection;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One connection to PostgreSQL or H2, and what differs between the two. It keeps no state on the server beyond a transaction,
+ * so a pooler may move it between transactions. For one thread.
+ */
+final class SqlSession implements AutoCloseable {
+    /** The SQL state of a database that does not fit this node. The message is ours, and may be shown in health. */
+    static final String MISMATCH = "TS001";
+
+    private static final int ROWS_PER_STATEMENT = 32;
+    private static final int FIRST_WITH_TRANSACTION_TIMEOUT = 17;
+
+    /**
+     * Limits that suit a host's requests would end the copying of a large state again and again. With row security a delete
+     * would skip rows in silence; turned off, it fails instead. A deferred constraint would fail a commit instead of a row.
+     */
+    private static final String WRITER_SETTINGS = "set transaction isolation level read committed;"
+            + " set local statement_timeout = '110s'; set local idle_in_transaction_session_timeout = '110s';"
+            + " set local row_security = off; set constraints all immediate";
+
+    private final Connection connection;
+    private final String prefix;
+    private final boolean postgres;
+
+    /** Reads the current row of a result. */
+    @FunctionalInterface
+    interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    /** Turns auto-commit off. The caller closes this session, then the connection. */
+    SqlSession(Connection connection, String prefix, int networkTimeoutMillis) throws SQLException {
+        this.connection = connection;
+        this.prefix = prefix;
+        String product = connection.getMetaData().getDatabaseProductName();
+        this.postgres = product.equals("PostgreSQL");
+        if (!postgres && !product.equals("H2")) {
+            throw new SQLException("a projection needs PostgreSQL or H2, not " + product, MISMATCH);
+        }
+        connection.setAutoCommit(false);
+        connection.setNetworkTimeout(Runnable::run, networkTimeoutMillis);
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    boolean isPostgres() {
+        return postgres;
+    }
+
+    /** A name with the projection's prefix. */
+    String prefixed(String name) {
+        return prefix + name;
+    }
+
+    /** Rejects a database that cannot hold every text, before the first such text arrives. */
+    void requireUnicode() throws SQLException {
+        String encoding = postgres
+                ? query("show server_encoding", row -> row.getString(1)).get(0)
+                : "UTF8";
+        if (!encoding.equals("UTF8") && !encoding.equals("SQL_ASCII")) { // the latter stores UTF-8 as it comes
+            throw new SQLException(
+                    "the database's encoding " + encoding
+                            + " cannot hold every text; create one with the encoding UTF8",
+                    MISMATCH);
+        }
+    }
+
+    /** Begins a transaction that writes. */
+    void begin() throws SQLException {
+        connection.rollback(); // a pool may hand out a connection with an open transaction
+        if (postgres) {
+            boolean timesTransactions =
+                    connection.getMetaData().getDatabaseMajorVersion() >= FIRST_WITH_TRANSACTION_TIMEOUT;
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(WRITER_SETTINGS + (timesTransactions ? "; set local transaction_timeout = 0" : ""));
+            }
+        }
+    }
+
+    void commit() throws SQLException {
+        connection.commit();
+    }
+
+    void rollback() throws SQLException {
+        connection.rollback();
+    }
+
+    /** Whether a statement would find something under this name. */
+    boolean exists(String name) throws SQLException {
+        String sql = postgres
+                ? "select 1 where to_regclass(?) is not null or to_regtype(?) is not null"
+                : "select 1 from information_schema.tables where table_schema = current_schema"
+                        + " and (table_name = ? or lower(table_name) = ?)";
+        return !query(sql, row -> true, name, name).isEmpty();
+    }
+
+    /** The names of a table's columns, in lower case. */
+    Set<String> columnsOf(String table) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet none = statement.executeQuery("select * from " + table + " where false")) {
+            ResultSetMetaData columns = none.getMetaData();
+            Set<String> names = new HashSet<>();
+            for (int i = 1; i <= columns.getColumnCount(); i++) {
+                names.add(columns.getColumnName(i).toLowerCase(Locale.ROOT));
+            }
+            return names;
+        }
+    }
+
+    void execute(String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, Arrays.asList(values));
+            statement.execute();
+        }
+    }
+
+    <T> List<T> query(String sql, RowReader<T> reader, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, Arrays.asList(values));
+            try (ResultSet rows = statement.executeQuery()) {
+                List<T> all = new ArrayList<>();
+                while (rows.next()) {
+                    all.add(reader.read(rows));
+                }
+                return all;
+            }
+        }
+    }
+
+    /**
+     * Inserts rows, or replaces those that have their keys.
+     *
+     * @param columns the primary key first
+     * @param rows with different keys
+     */
+    void upsert(String table, List<String> columns, List<List<Object>> rows) throws SQLException {
+        int whole = rows.size() - rows.size() % ROWS_PER_STATEMENT;
+        List<List<Object>> groups = new ArrayList<>();
+        for (int from = 0; from < whole; from += ROWS_PER_STATEMENT) {
+            groups.add(rows.subList(from, from + ROWS_PER_STATEMENT).stream()
+                    .flatMap(List::stream)
+                    .toList());
+        }
+        batch(upsertStatement(table, columns, ROWS_PER_STATEMENT), groups);
+        batch(upsertStatement(table, columns, 1), rows.subList(whole, rows.size()));
+    }
+
+    private String upsertStatement(String table, List<String> columns, int rows) {
+        String into = " into " + table + " (" + String.join(", ", columns) + ")";
+        String row = "(" + String.join(", ", Collections.nCopies(columns.size(), "?")) + ")";
+        String values = " values " + String.join(", ", Collections.nCopies(rows, row));
+        if (!postgres) {
+            return "merge" + into + " key (" + columns.get(0) + ")" + values;
+        }
+        String updates = columns.stream()
+                .skip(1)
+                .map(column -> column + " = excluded." + column)
+                .collect(Collectors.joining(", "));
+        return "insert" + into + values + " on conflict (" + columns.get(0) + ") do update set " + updates;
+    }
+
+    /** Runs a statement once for each list of values. */
+    void batch(String sql, List<List<Object>> runs) throws SQLException {
+        if (runs.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (List<Object> values : runs) {
+                bind(statement, values);
+                statement.addBatch();
+            }
+            statement.executeBatch();
+        }
+    }
+
+    static void bind(PreparedStatement statement, List<Object> values) throws SQLException {
+        for (int i = 0; i < values.size(); i++) {
+            statement.setObject(i + 1, values.get(i));
+        }
+    }
+
+    /** Rolls back what is open, which a pool might commit. */
+    @Override
+    public void close() throws SQLException {
+        connection.rollback();
+    }
+}

@@ -1,0 +1,209 @@
+package org.tallystick.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+/**
+ * PostgreSQL as administrators set it up: a role without special rights and without the right to create in {@code public}, a
+ * linguistic collation, an odd time zone, serializable transactions, and all tables published for replication.
+ */
+@EnabledIf(value = "isInstalled", disabledReason = "needs the programs of PostgreSQL")
+class PostgresProjectionIT extends ProjectionContract {
+    private static Postgres postgres;
+
+    static boolean isInstalled() {
+        return Postgres.programs().isPresent();
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        postgres = new Postgres();
+        for (String statement : List.of(
+                "create role town login password '" + postgres.source().getPassword() + "'",
+                "create database earnest template template0 locale_provider icu icu_locale 'nl-NL'",
+                "create database latin template template0 encoding 'LATIN1'",
+                "create database ascii template template0 encoding 'SQL_ASCII'",
+                "alter role town set default_transaction_isolation = 'serializable'",
+                "alter role town set timezone = 'Pacific/Chatham'")) {
+            Town.sql(postgres.source(), statement);
+        }
+        asAdministrator("revoke create on schema public from public; create publication everything for all tables");
+    }
+
+    private static void asAdministrator(String statements) throws SQLException {
+        Town.sql(postgres.source("earnest", "test"), statements);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        postgres.close();
+    }
+
+    @BeforeEach
+    void empty() throws SQLException {
+        asAdministrator("drop schema if exists town cascade; create schema authorization town");
+    }
+
+    @Override
+    PGSimpleDataSource source() {
+        return postgres.source("earnest", "town");
+    }
+
+    @Override
+    List<String> keywords() throws SQLException {
+        return sql("select word from pg_get_keywords() where catcode <> 'U'"
+                + " union select attname from pg_attribute where attnum < 0");
+    }
+
+    @Test
+    void aRoleWithoutASchemaIsToldSoAndNeedsOnlyRightsOnRowsOnceTheTablesExist() throws Exception {
+        asAdministrator("drop schema town");
+        try (Ledger ledger = open()) {
+            awaitHealth(ledger, "a schema on its search path");
+        }
+        PGSimpleDataSource owner = postgres.source("earnest", "test");
+        owner.setCurrentSchema("town");
+        asAdministrator("create schema town; grant usage on schema town to town;"
+                + " alter default privileges in schema town grant select, insert, update, delete on tables to town");
+        SqlProjection.into(owner).createTables(List.of(new Grants()));
+        try (Ledger ledger = open()) {
+            Town.call(ledger, Town.grant(1, 1, ""));
+
+            assertThat(inStep(ledger).list(given(null, false, Optional.empty())).rows())
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void anEncodingThatCannotHoldEveryTextIsNamedAtOnce() throws Exception {
+        try (Ledger ledger = Town.node(directory)
+                .service(SqlProjection.into(postgres.source("latin", "test")))
+                .open()) {
+            awaitHealth(ledger, "the encoding UTF8");
+        }
+        new RoundTrip(2).check(postgres.source("ascii", "test"), false);
+    }
+
+    @Test
+    void aTextTooLongForAnIndexOfTheHostAndItsTimeoutsStopNoOtherRow() throws Exception {
+        PGSimpleDataSource impatient = source();
+        impatient.setOptions("-c statement_timeout=400 -c idle_in_transaction_session_timeout=400");
+        byte[] noise = new byte[2_200];
+        new Random(1).nextBytes(noise);
+        try (Ledger ledger =
+                Town.node(directory).service(SqlProjection.into(impatient)).open()) {
+            inStep(ledger);
+            sql("create index on ledger_grants_given (note);"
+                    + " create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(0.5); return null; end';"
+                    + " create trigger slow after insert on ledger_grants_given_events execute function slow()");
+
+            Town.decide(ledger, Town.grant(1, 1, Base64.getEncoder().encodeToString(noise)), Town.grant(2, 1, ""));
+
+            inStep(ledger);
+            assertThat(sql("select id from ledger_grants_given")).containsExactly("2");
+            assertThat(sql("select sql_state from ledger_rejected")).containsExactly("54000");
+        }
+    }
+
+    @Test
+    void aDerivedRowThatAPolicyOrATriggerKeepsHoldsBackTheReceipt() throws Exception {
+        InMemoryAttachments files = new InMemoryAttachments();
+        sql("create table children (bill varchar collate \"nl-x-icu\")");
+        try (Ledger ledger = Town.node(directory)
+                .attachments(files, files)
+                .service(SqlProjection.into(source()).erasing("children", "bill"))
+                .open()) {
+            Hash bill = deposit(ledger);
+            sql(
+                    "insert into children values ('" + bill + "');"
+                            + " create function keep() returns trigger language plpgsql as 'begin return null; end';"
+                            + " create trigger keep before delete on children for each row execute function keep();"
+                            + " alter table children replica identity full, enable row level security, force row level security");
+
+            Town.decide(ledger, new Erase(List.of(bill)));
+
+            awaitHealth(ledger, "confirms no erasure: access denied");
+            sql("alter table children disable row level security");
+            awaitHealth(ledger, "stay in children");
+            assertThat(isConfirmed(ledger)).isFalse();
+            sql("drop trigger keep on children");
+            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            assertThat(sql("select 1 from children")).isEmpty();
+        }
+    }
+
+    @Test
+    @EnabledIf(value = "hasPooler", disabledReason = "needs PgBouncer")
+    void worksThroughAPoolerThatSharesOneConnectionByTransaction() throws Exception {
+        PGSimpleDataSource pooled = postgres.pooler("earnest", "town");
+        pooled.setPrepareThreshold(0);
+        try (Ledger ledger =
+                Town.node(directory).service(SqlProjection.into(pooled)).open()) {
+            for (int order = 1; order <= 7; order++) {
+                Town.call(ledger, Town.grant(order, 1, ""));
+
+                assertThat(inStep(ledger)
+                                .list(given(null, true, Optional.empty()))
+                                .rows())
+                        .hasSize(Math.min(order, 3));
+            }
+            assertThat(Town.sql(pooled, "show statement_timeout")).containsExactly("0");
+        }
+    }
+
+    static boolean hasPooler() {
+        return Postgres.poolerProgram().isPresent();
+    }
+
+    @Test
+    void aDatabaseThatIsKilledOrEmptiedIsFilledAgain() throws Exception {
+        try (Ledger ledger = open()) {
+            Town.call(ledger, Town.grant(1, 1, ""));
+            postgres.kill();
+            Town.call(ledger, Town.grant(2, 1, ""));
+            awaitHealth(ledger, "no connection");
+            postgres.start();
+            inStep(ledger);
+            assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(2);
+            empty();
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> sql("select 1 from ledger_grants_given_events").size() == 2);
+            assertThat(sql("select indexdef from pg_indexes where tablename = 'ledger_grants_given'")
+                            .toString())
+                    .contains("(id)", "(to_)");
+        }
+    }
+
+    @Test
+    void aDatabaseThatHangsDelaysNeitherBlocksNorClosing() throws Exception {
+        try (var host = source().getConnection();
+                Ledger ledger = open()) {
+            inStep(ledger);
+            host.setAutoCommit(false);
+            host.createStatement().execute("lock table ledger_grants_given");
+            Town.call(ledger, Town.grant(1, 1, ""));
+            await().until(() -> !sql("select 1 from pg_locks where not granted").isEmpty());
+            Town.call(ledger, Town.grant(2, 1, ""));
+            ledger.close();
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .noneMatch(thread -> thread.getName().endsWith("/projection"));
+        }
+    }
+}
