@@ -29,7 +29,8 @@ public final class InMemoryLedger {
     }
 
     @Bean
-    LedgerBuilder inMemoryLedgerBuilder(List<Contract<?>> contracts) {
+    LedgerBuilder inMemoryLedgerBuilder(List<Contract<?>> beans) {
+        List<Contract<?>> contracts = ContractBeans.unwrap(beans);
         Identity identity = Identity.of(key(), Optional.of(key()));
         InMemoryAttachments attachments = new InMemoryAttachments();
         LedgerBuilder node = Ledger.builder()

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -28,12 +27,20 @@ import org.tallystick.contract.Contract;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
-import org.tallystick.projection.SqlProjection;
 
 /** Opens a node from the properties {@code tallystick.*}, with every bean that is a {@link Contract}. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
-@Import({LedgerListeners.class, LedgerHealth.ForBoot3.class, LedgerHealth.ForBoot4.class, LedgerMeters.class})
+@Import({
+    ContractBeans.class,
+    LedgerTables.class,
+    MigrationHooks.class,
+    ListenerWarnings.class,
+    LedgerListeners.class,
+    LedgerHealth.ForBoot3.class,
+    LedgerHealth.ForBoot4.class,
+    LedgerMeters.class
+})
 public final class LedgerAutoConfiguration {
     private static final String PREFIX = "tallystick.";
 
@@ -76,10 +83,10 @@ public final class LedgerAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     LedgerBuilder ledgerBuilder(NodeSettings settings, List<Contract<?>> contracts) {
-        return settings.builder(contracts);
+        return settings.builder(ContractBeans.unwrap(contracts));
     }
 
-    /** Opens after migrations, which expect an empty schema. Taking all databases makes Spring close them after the node. */
+    /** Opens after migrations, which may set up its database. Taking all databases makes Spring close them after the node. */
     @Bean
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
@@ -87,14 +94,11 @@ public final class LedgerAutoConfiguration {
             LedgerBuilder builder,
             NodeSettings settings,
             List<DataSource> databases,
-            ObjectProvider<DataSource> primary,
+            LedgerTables tables,
+            ListenerWarnings listeners,
             List<LedgerCustomizer> customizers) {
-        if (settings.flag(Setting.PROJECTION)
-                && (!databases.isEmpty() || settings.given().containsKey(Setting.PROJECTION))) {
-            builder.service(SqlProjection.into(primary.getIfUnique(() -> {
-                throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
-            })));
-        }
+        tables.projection().ifPresent(builder::service);
+        builder.service(listeners);
         settings.gateway().ifPresent(builder::service);
         customizers.forEach(customizer -> customizer.customize(builder));
         return builder.open();

@@ -1,12 +1,17 @@
 package org.tallystick.spring;
 
 import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.MethodIntrospector;
@@ -21,27 +26,99 @@ import org.tallystick.spi.runtime.SystemRuntime;
 final class LedgerListeners implements SmartLifecycle {
     private final ConfigurableListableBeanFactory beans;
     private final Ledger ledger;
-    private final Map<String, ListenerRunner> runners = new ConcurrentSkipListMap<>();
-    private CountDownLatch stopping;
-    private volatile NodeRuntime threads;
+    private final ListenerWarnings warnings;
+    private volatile Run run;
 
-    LedgerListeners(ConfigurableListableBeanFactory beans, Ledger ledger) {
+    /** The listeners between a start and a stop. */
+    private final class Run {
+        final CountDownLatch stopping = new CountDownLatch(1);
+        final NodeRuntime threads = new SystemRuntime("tallystick-listener", (thread, thrown) -> {});
+        private final Set<String> beanNames = new HashSet<>(); // guarded by this, as what follows
+        private final Set<String> names = new HashSet<>();
+        private ListenerPositions positions;
+
+        synchronized Map<String, ListenerRunner> runnersOf(String beanName, Object bean) {
+            Map<String, ListenerRunner> runners = new LinkedHashMap<>();
+            if (!beanNames.add(beanName)) {
+                return runners;
+            }
+            positions = positions == null ? findPositions() : positions;
+            ListenerRunner.Surroundings surroundings =
+                    new ListenerRunner.Surroundings(ledger, positions, warnings, stopping);
+            listenersOf(AopProxyUtils.ultimateTargetClass(bean)).forEach((method, listener) -> {
+                String name = listener.value();
+                if (name.isBlank() || name.length() > 100 || !names.add(name)) {
+                    throw new SettingException(
+                            "give each @LedgerEventListener a name of its own, of at most 100 characters: " + name);
+                }
+                runners.put(name, new ListenerRunner(listener, bean, method, surroundings));
+            });
+            return runners;
+        }
+
+        void launch(Map<String, ListenerRunner> runners) {
+            runners.forEach((name, runner) -> threads.serial(name).execute(runner));
+        }
+    }
+
+    LedgerListeners(ConfigurableListableBeanFactory beans, Ledger ledger, ListenerWarnings warnings) {
         this.beans = beans;
         this.ledger = ledger;
+        this.warnings = warnings;
+        beans.addBeanPostProcessor(new LateListeners());
+    }
+
+    /** A lazy bean whose declared type hides its listeners starts them when it is created; they miss no event. */
+    private final class LateListeners implements BeanPostProcessor {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            Run now = run;
+            if (now != null
+                    && beans.containsBeanDefinition(name)
+                    && !ScopedProxyUtils.isScopedTarget(name)
+                    && hasListeners(AopProxyUtils.ultimateTargetClass(bean))) {
+                requireSingleton(name);
+                now.launch(now.runnersOf(name, bean));
+            }
+            return bean;
+        }
     }
 
     @Override
     public void start() {
-        stopping = new CountDownLatch(1);
-        runners.clear();
-        for (String bean : beans.getBeanNamesForType(Object.class, false, false)) {
-            Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
-            if (type != null && !type.getName().startsWith("org.springframework.")) {
-                listenersOf(type).forEach((method, listener) -> add(listener.value(), bean, method));
+        Run next = new Run();
+        Map<String, ListenerRunner> runners = new LinkedHashMap<>();
+        int known;
+        do { // creating one bean can create a lazy one, whose class is known only then
+            known = beans.getSingletonCount();
+            for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+                if (!ScopedProxyUtils.isScopedTarget(name) && hasListeners(typeOf(name))) {
+                    requireSingleton(name);
+                    runners.putAll(next.runnersOf(name, beans.getBean(name)));
+                }
             }
+        } while (known != beans.getSingletonCount());
+        run = next;
+        next.launch(runners);
+    }
+
+    private Class<?> typeOf(String name) {
+        Object created = beans.getSingleton(name);
+        return AopUtils.isAopProxy(created)
+                ? AopProxyUtils.ultimateTargetClass(created)
+                : AutoProxyUtils.determineTargetClass(beans, name);
+    }
+
+    private void requireSingleton(String name) {
+        if (!beans.isSingleton(name)) {
+            throw new SettingException("make the bean " + name + " a singleton: it has a @LedgerEventListener");
         }
-        threads = new SystemRuntime("tallystick-listener", (thread, thrown) -> {});
-        runners.forEach((name, runner) -> threads.serial(name).execute(runner));
+    }
+
+    private static boolean hasListeners(Class<?> type) {
+        return type != null
+                && !type.getName().startsWith("org.springframework.")
+                && !listenersOf(type).isEmpty();
     }
 
     private static Map<Method, LedgerEventListener> listenersOf(Class<?> type) {
@@ -53,46 +130,36 @@ final class LedgerListeners implements SmartLifecycle {
         }
     }
 
-    private void add(String name, String bean, Method method) {
-        if (name.length() > 100
-                || runners.put(
-                                name,
-                                new ListenerRunner(name, beans.getBean(bean), method, ledger, positions(), stopping))
-                        != null) {
-            throw new SettingException(
-                    "give each @LedgerEventListener a name of its own, of at most 100 characters: " + name);
-        }
-    }
-
-    private ListenerPositions positions() {
+    private ListenerPositions findPositions() {
         boolean jdbc = ClassUtils.isPresent(
                 "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());
-        return (jdbc ? ListenerPositions.InDatabase.of(beans, ledger.chainId()) : Optional.<ListenerPositions>empty())
+        return (jdbc ? JdbcListenerPositions.of(beans, ledger.chainId()) : Optional.<ListenerPositions>empty())
                 .or(() ->
                         beans.getBeanProvider(ListenerPositions.class).stream().findFirst())
                 .orElseThrow(
-                        () -> new SettingException(
-                                "add spring-boot-starter-jdbc and a database: a @LedgerEventListener keeps its position there"));
+                        () -> new SettingException("add spring-boot-starter-jdbc and one DataSource, or a primary one:"
+                                + " a @LedgerEventListener keeps its position there"));
     }
 
-    /** The listeners whose last attempt failed, with the kind of exception. */
+    /** The listeners that cannot go on, with the reason. */
     Map<String, String> failing() {
-        Map<String, String> all = new TreeMap<>();
-        runners.forEach((name, runner) -> runner.problem.ifPresent(problem -> all.put(name, problem)));
-        return all;
+        return warnings.byListener();
     }
 
     /** Lets the events in hand finish, for ten seconds. */
     @Override
     public void stop() {
-        stopping.countDown();
-        threads.close();
-        threads = null;
+        Run last = run;
+        run = null;
+        if (last != null) {
+            last.stopping.countDown();
+            last.threads.close();
+        }
     }
 
     @Override
     public boolean isRunning() {
-        return threads != null;
+        return run != null;
     }
 
     @Override

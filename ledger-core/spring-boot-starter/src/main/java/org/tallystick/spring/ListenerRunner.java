@@ -1,125 +1,231 @@
 package org.tallystick.spring;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.util.List;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ReflectionUtils;
 import org.tallystick.api.Announced;
 import org.tallystick.api.Announced.Position;
-import org.tallystick.api.BlocksNotKeptException;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 import org.tallystick.node.SettingException;
+import org.tallystick.spring.ListenerPositions.Cursor;
 
-/** Feeds one {@link LedgerEventListener} on a thread of its own. */
+/** Feeds one {@link LedgerEventListener} on a thread of its own, from a position whose block is in this node's chain. */
 final class ListenerRunner implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerRunner.class);
     private static final int BLOCKS_BETWEEN_MARKS = 64; // so that the position of a rare event is never pruned
+    private static final long POLL_MS = 20;
+    private static final int POLLS_WHILE_AHEAD = 100; // another instance may be this far ahead without a fault
+    private static final int POLLS_BETWEEN_CHECKS = 250;
+    private static final long MAX_PAUSE_SECONDS = 30;
 
-    final String name;
-    volatile Optional<String> problem = Optional.empty();
-
+    private final String name;
+    private final Surroundings surroundings;
     private final Ledger ledger;
     private final ListenerPositions positions;
-    private final Object bean;
-    private final Method method;
+    private final ListenerMethod method;
+    private final Optional<ListenerMethod> reset;
     private final Class<?> type;
+    private final boolean wantsAnnounced;
     private final ContractRecords records;
-    private final CountDownLatch stopping;
     private long pauseSeconds = 1;
-    private Position reached;
+    private Cursor cursor;
 
-    ListenerRunner(
-            String name,
-            Object bean,
-            Method declared,
-            Ledger ledger,
-            ListenerPositions positions,
-            CountDownLatch stopping) {
+    /** What all listeners of an application share. */
+    record Surroundings(
+            Ledger ledger, ListenerPositions positions, ListenerWarnings warnings, CountDownLatch stopping) {}
+
+    ListenerRunner(LedgerEventListener listener, Object bean, Method declared, Surroundings surroundings) {
+        Class<?> beanType = AopProxyUtils.ultimateTargetClass(bean);
         ResolvableType parameter = declared.getParameterCount() == 1
-                ? ResolvableType.forMethodParameter(declared, 0)
+                ? ResolvableType.forMethodParameter(declared, 0, beanType)
                 : ResolvableType.NONE;
-        this.type = (parameter.toClass() == Announced.class ? parameter.getGeneric(0) : parameter).toClass();
+        this.name = listener.value();
+        this.wantsAnnounced = parameter.toClass() == Announced.class;
+        this.type = (wantsAnnounced ? parameter.getGeneric(0) : parameter).toClass();
         if (!type.isRecord() || !Event.class.isAssignableFrom(type)) {
             throw new SettingException(
                     "give the listener " + name + " one parameter: an event of a contract, or Announced of one");
         }
-        for (AnnotatedElement place : List.of(declared, declared.getDeclaringClass())) {
-            MergedAnnotations has = MergedAnnotations.from(place);
-            if (has.isPresent(Async.class)
-                    || has.get("org.springframework.transaction.annotation.Transactional")
-                            .getValue("propagation")
-                            .filter(how -> how.toString().matches("REQUIRES_NEW|NOT_SUPPORTED|NEVER"))
-                            .isPresent()) {
-                throw new SettingException("remove @Async or the propagation from the listener " + name
-                        + ": it must run in the transaction of its position");
-            }
-        }
-        this.name = name;
-        this.bean = bean;
-        this.ledger = ledger;
-        this.positions = positions;
-        this.stopping = stopping;
+        this.surroundings = surroundings;
+        this.ledger = surroundings.ledger();
+        this.positions = surroundings.positions();
         this.records = ledger.records(type);
-        this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
-        ReflectionUtils.makeAccessible(method);
+        this.method = new ListenerMethod(name, bean, declared, positions);
+        this.reset = listener.reset().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ListenerMethod(name, bean, resetMethod(beanType, listener.reset()), positions));
+    }
+
+    private Method resetMethod(Class<?> beanType, String methodName) {
+        Method found = ReflectionUtils.findMethod(beanType, methodName);
+        if (found == null) {
+            throw new SettingException("give the bean of the listener " + name + " a method " + methodName + "()");
+        }
+        return found;
     }
 
     @Override
     public void run() {
-        try {
-            while (!stopping.await(20, TimeUnit.MILLISECONDS)) {
-                try {
-                    if (ledger.health().isRunning()) { // before that, a new node does not know its first block
-                        reached = positions.load(name, Position.startOf(ledger.firstKept()));
-                        follow(reached);
+        while (!pause(POLL_MS)) {
+            try {
+                if (ledger.health().isRunning()) { // before that, a new node does not know its first block
+                    cursor = positions.load(name, Cursor.startOf(ledger.firstKept()));
+                    Optional<Position> from = resume();
+                    if (from.isPresent()) {
+                        follow(from.get());
                     }
-                } catch (RuntimeException | MalformedException | Error e) {
-                    problem = Optional.of(e.getClass().getSimpleName());
-                    LOG.warn("the listener {} failed, and is tried again in {} s", name, pauseSeconds, e);
-                    stopping.await(pauseSeconds, TimeUnit.SECONDS);
-                    pauseSeconds = Math.min(30, 2 * pauseSeconds);
                 }
+            } catch (RuntimeException | MalformedException | Error e) {
+                surroundings.warnings().report(name, describe(e));
+                LOG.warn("the listener {} failed, and is tried again in {} s", name, pauseSeconds, e);
+                pause(TimeUnit.SECONDS.toMillis(pauseSeconds));
+                pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
-    private void follow(Position from) throws InterruptedException, MalformedException {
-        for (long height = from.height(); stopping.getCount() > 0; ) {
-            if (height > ledger.head().height()) {
-                problem = height > ledger.head().height() + 1 ? Optional.of("ahead of the node") : Optional.empty();
-                stopping.await(20, TimeUnit.MILLISECONDS);
+    private static String describe(Throwable fault) {
+        if (fault instanceof UndeclaredThrowableException && fault.getCause() != null) {
+            return describe(fault.getCause());
+        }
+        return fault instanceof ListenerException
+                ? fault.getMessage()
+                : fault.getClass().getSimpleName() + "; see the log";
+    }
+
+    /** Returns whether to stop. Only the latch says so: an interrupt can be one that the listener has left behind. */
+    private boolean pause(long millis) {
+        try {
+            return surroundings.stopping().await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            return isStopping();
+        }
+    }
+
+    private boolean isStopping() {
+        return surroundings.stopping().getCount() == 0;
+    }
+
+    /** Where to go on in this node's chain; empty if the cursor must be loaded again. */
+    private Optional<Position> resume() {
+        Position furthest = cursor.scanned().orElse(cursor.handled());
+        for (int polls = 0;
+                polls < POLLS_WHILE_AHEAD && furthest.height() > ledger.head().height();
+                polls++) {
+            pause(POLL_MS);
+        }
+        if (isOnChain(furthest)) {
+            return Optional.of(furthest);
+        }
+        Position handled = cursor.handled();
+        if (isOnChain(handled)) {
+            // The blocks that were scanned beyond it had no event for it, so their loss would undo nothing.
+            boolean mustWait = handled.nextHeight() < ledger.firstKept()
+                    && furthest.height() > ledger.head().height();
+            return mustWait ? reportAhead(furthest) : Optional.of(handled);
+        }
+        BlockRef head = ledger.head();
+        // Times rise along a chain, so a lower block that is not older is no ancestor.
+        if (handled.height() > head.height() && head.timestamp().isBefore(cursor.time())) {
+            return reportAhead(handled);
+        }
+        if (handled.height() <= head.height()) {
+            Optional<Hash> here = ledger.blockHash(handled.height()).join();
+            if (here.isEmpty() || here.equals(handled.block())) { // skipped with a snapshot, or has just arrived
+                return Optional.of(handled);
+            }
+        }
+        startOver();
+        return Optional.empty();
+    }
+
+    private boolean isOnChain(Position position) {
+        return position.block().isEmpty()
+                || position.block().equals(ledger.blockHash(position.height()).join());
+    }
+
+    private Optional<Position> reportAhead(Position position) {
+        surroundings
+                .warnings()
+                .report(
+                        name,
+                        "it has seen block " + position.height() + ", but this node has only block "
+                                + ledger.head().height());
+        return Optional.empty();
+    }
+
+    /** The listener has handled events that the ledger has lost. Only its own code can undo what it made of them. */
+    private void startOver() {
+        if (reset.isEmpty() || ledger.firstKept() > 1) {
+            throw new ListenerException(
+                    "the ledger has lost block " + cursor.handled().height()
+                            + ", whose event it has handled; delete what it has written and its row in listener_positions"
+                            + (reset.isEmpty()
+                                    ? ", or give it a reset method"
+                                    : ", which this node with pruned blocks leaves to you"));
+        }
+        LOG.warn("the ledger has lost events that the listener {} has handled; it is reset and starts again", name);
+        advance(Cursor.startOf(ledger.firstKept()), () -> reset.get().invoke());
+    }
+
+    /** Returns when the stored cursor or the node's chain is no longer the one that it follows. */
+    private void follow(Position from) throws MalformedException {
+        Position seen = from;
+        int idlePolls = 0;
+        while (!isStopping()) {
+            if (seen.nextHeight() > ledger.head().height()) {
+                recovered();
+                if (++idlePolls % POLLS_BETWEEN_CHECKS == 0 && !isCurrent(seen)) {
+                    return;
+                }
+                pause(POLL_MS);
                 continue;
             }
-            long wanted = height++;
-            deliver(
-                    ledger.block(wanted)
-                            .join()
-                            .orElseThrow(() -> new BlocksNotKeptException(wanted, ledger.firstKept())),
-                    from);
-            if (height % BLOCKS_BETWEEN_MARKS == 0) {
-                advance(Position.startOf(height), () -> {});
+            FinalBlock block = read(seen.nextHeight());
+            Hash atSeen = block.height() == seen.height()
+                    ? block.hash()
+                    : block.block().header().parent();
+            if (!seen.block().orElse(atSeen).equals(atSeen) || !deliver(block, seen)) {
+                return;
+            }
+            seen = Position.after(block.height(), block.hash());
+            if (block.height() % BLOCKS_BETWEEN_MARKS == BLOCKS_BETWEEN_MARKS - 1
+                    && !advance(new Cursor(cursor.handled(), cursor.time(), Optional.of(seen)), () -> {})) {
+                return;
             }
         }
     }
 
-    private void deliver(FinalBlock block, Position from) throws MalformedException {
+    /** Notices a restored database while no event comes. */
+    private boolean isCurrent(Position seen) {
+        Cursor stored = positions.load(name, Cursor.startOf(ledger.firstKept()));
+        return stored.handled().equals(cursor.handled()) && isOnChain(seen);
+    }
+
+    private FinalBlock read(long height) {
+        return ledger.block(height)
+                .join()
+                .orElseThrow(() -> new ListenerException("this node does not keep block " + height
+                        + "; delete its row in listener_positions to go on from block " + ledger.firstKept()
+                        + " without the events in between"));
+    }
+
+    private boolean deliver(FinalBlock block, Position from) throws MalformedException {
         int index = 0;
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
@@ -128,20 +234,29 @@ final class ListenerRunner implements Runnable {
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {
                     Event typed = records.event(event);
-                    Object argument =
-                            method.getParameterTypes()[0] == type ? typed : new Announced<>(typed, at, receipt);
-                    advance(at.next(), () -> ReflectionUtils.invokeMethod(method, bean, argument));
+                    Object argument = wantsAnnounced ? new Announced<>(typed, at, receipt) : typed;
+                    if (!advance(
+                            new Cursor(at.next(), block.timestamp(), Optional.empty()),
+                            () -> method.invoke(argument))) {
+                        return false;
+                    }
+                    recovered();
                 }
             }
         }
+        return true;
     }
 
-    private void advance(Position next, Runnable work) {
-        if (stopping.getCount() > 0) {
-            positions.advance(name, reached, next, work);
-            reached = next;
-            problem = Optional.empty();
-            pauseSeconds = 1;
+    private boolean advance(Cursor next, Runnable work) {
+        if (isStopping() || !positions.advance(name, cursor, next, work)) {
+            return false;
         }
+        cursor = next;
+        return true;
+    }
+
+    private void recovered() {
+        surroundings.warnings().clear(name);
+        pauseSeconds = 1;
     }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@link #close()} drops what is scheduled and runs what has been handed over. Threads that have not ended after
  * {@link #DRAIN} are interrupted; after {@link #INTERRUPTED} more it gives up, and logs which thread is stuck in what.
- * It may be called from one of the runtime's own threads; that one ends when its task returns.
+ * It may be called from one of the runtime's own threads; that one ends when its task returns. It does not wait for a
+ * thread that has called {@code System.exit}.
  */
 public final class SystemRuntime implements NodeRuntime {
     /** The operating system's wall clock. */
@@ -43,6 +45,7 @@ public final class SystemRuntime implements NodeRuntime {
     /** How many tasks of one executor for callbacks may block at a time; those behind them wait until one returns. */
     public static final int MAX_BLOCKED = 1_000;
 
+    private static final Duration BETWEEN_EXIT_CHECKS = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(SystemRuntime.class);
 
     private final String node;
@@ -227,17 +230,24 @@ public final class SystemRuntime implements NodeRuntime {
             long left = deadline - System.nanoTime();
             while (thread.isAlive() && left > 0) {
                 try {
-                    TimeUnit.NANOSECONDS.timedJoin(thread, left);
+                    TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(left, BETWEEN_EXIT_CHECKS.toNanos()));
                 } catch (InterruptedException e) {
                     interrupted = true; // closing must finish what it began; the interrupt is passed on below
                 }
-                left = deadline - System.nanoTime();
+                left = isExiting(thread) ? 0 : deadline - System.nanoTime();
             }
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        return threads.stream().noneMatch(Thread::isAlive);
+        return threads.stream().noneMatch(thread -> thread.isAlive() && !isExiting(thread));
+    }
+
+    /** A thread in {@code System.exit} never returns, and waits for the shutdown hook that may be closing this runtime. */
+    private static boolean isExiting(Thread thread) {
+        return thread.isAlive()
+                && Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
     }
 
     private void reportStuck(Thread thread) {

@@ -1,0 +1,38 @@
+package org.tallystick.spring;
+
+import java.util.List;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.PriorityOrdered;
+import org.tallystick.contract.Contract;
+import org.tallystick.node.SettingException;
+
+/** Keeps aspects and proxies away from contracts: all nodes must run the same code, and an aspect runs in one host only. */
+final class ContractBeans implements BeanPostProcessor, PriorityOrdered {
+    /** Null keeps the bean as it is and skips the post-processors that follow, among them all that make proxies. */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean instanceof Contract ? null : bean;
+    }
+
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    /** The contracts behind the proxies that the host has made itself. */
+    static List<Contract<?>> unwrap(List<Contract<?>> beans) {
+        return beans.stream().<Contract<?>>map(ContractBeans::unwrap).toList();
+    }
+
+    private static Contract<?> unwrap(Contract<?> bean) {
+        if (!AopUtils.isAopProxy(bean)) {
+            return bean;
+        } else if (AopProxyUtils.getSingletonTarget(bean) instanceof Contract<?> target) {
+            return unwrap(target);
+        }
+        throw new SettingException(
+                "make the contract " + AopUtils.getTargetClass(bean).getName() + " a singleton bean without a scope");
+    }
+}

@@ -1,0 +1,86 @@
+package org.tallystick.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.tallystick.contract.Contract;
+import org.tallystick.model.LedgerException;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.projection.SqlProjection;
+
+/** The application's projection, whose tables {@link MigrationHooks} creates before the node opens. */
+final class LedgerTables {
+    private static final Logger LOG = LoggerFactory.getLogger(LedgerTables.class);
+
+    private final NodeSettings settings;
+    private final ObjectProvider<SqlProjection> own;
+    private final ObjectProvider<DataSource> databases;
+    private final ObjectProvider<Contract<?>> contracts;
+
+    LedgerTables(
+            NodeSettings settings,
+            ObjectProvider<SqlProjection> own,
+            ObjectProvider<DataSource> databases,
+            ObjectProvider<Contract<?>> contracts) {
+        this.settings = settings;
+        this.own = own;
+        this.databases = databases;
+        this.contracts = contracts;
+    }
+
+    /** The host's own bean, or else a projection into its database; not started. */
+    Optional<SqlProjection> projection() {
+        if (!settings.flag(Setting.PROJECTION)) {
+            return Optional.empty();
+        }
+        SqlProjection bean = own.getIfAvailable();
+        if (bean != null) {
+            return Optional.of(bean);
+        } else if (databases.stream().findAny().isEmpty() && !settings.given().containsKey(Setting.PROJECTION)) {
+            return Optional.empty();
+        }
+        return Optional.of(SqlProjection.into(databases.getIfUnique(() -> {
+            throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
+        })));
+    }
+
+    /**
+     * Creates the tables of the contract beans. A failure is logged only: a migration that needs them fails by itself, and health
+     * reports what keeps the projection from working.
+     *
+     * @param migrations where migrations run; in the projection's schema their user makes the tables, as only an owner can index one
+     */
+    void create(Optional<DataSource> migrations) {
+        Optional<SqlProjection> projection = projection();
+        if (projection.isEmpty()) {
+            return;
+        }
+        List<Contract<?>> all = ContractBeans.unwrap(contracts.stream().toList());
+        DataSource database = projection.get().dataSource();
+        try {
+            boolean asMigrationUser = migrations.isPresent()
+                    && !migrations.get().equals(database)
+                    && placeOf(migrations.get()).equals(placeOf(database));
+            projection
+                    .get()
+                    .dataSource(asMigrationUser ? migrations.get() : database)
+                    .createTables(all);
+        } catch (SQLException | LedgerException e) {
+            LOG.warn("the ledger's tables cannot be created before the migrations", e);
+        }
+    }
+
+    /** Server, database and schema. */
+    private static List<String> placeOf(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            return Arrays.asList(connection.getMetaData().getURL().split("[?;]", 2)[0], connection.getSchema());
+        }
+    }
+}

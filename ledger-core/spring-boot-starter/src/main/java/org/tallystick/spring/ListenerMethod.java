@@ -1,0 +1,138 @@
+package org.tallystick.spring;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ReflectionUtils;
+import org.tallystick.node.SettingException;
+
+/**
+ * Calls a method of a listener through its aspects, and sees for itself that the method ran: on this thread, in the transaction
+ * of the position, and to its end. So no aspect, known or not, can make an event count as handled when it was not. For one thread.
+ */
+final class ListenerMethod {
+    private final ListenerPositions positions;
+    private final Object bean;
+    private final Method method;
+    private final boolean proxied;
+    private volatile Call current;
+
+    /** What is known of the call under way. Only its own thread changes it. */
+    private static final class Call {
+        final Thread thread = Thread.currentThread();
+        final Optional<Object> transaction;
+        boolean returned;
+        Throwable thrown;
+
+        Call(Optional<Object> transaction) {
+            this.transaction = transaction;
+        }
+    }
+
+    /** Throws {@link SettingException} for a method that can never work as part of the listener with a name. */
+    ListenerMethod(String name, Object bean, Method declared, ListenerPositions positions) {
+        requireSynchronous(name, declared, AopProxyUtils.ultimateTargetClass(bean));
+        this.positions = positions;
+        this.proxied = bean instanceof Advised;
+        int unreachable = Modifier.PRIVATE | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
+        if (Modifier.isStatic(declared.getModifiers()) || (proxied && (declared.getModifiers() & unreachable) != 0)) {
+            throw new SettingException("the method " + declared.getName() + " of the listener " + name
+                    + " must not be static, nor private or final in a bean with a proxy");
+        }
+        this.bean = bean instanceof Advised advised ? witnessed(advised) : bean;
+        this.method = AopUtils.selectInvocableMethod(declared, this.bean.getClass());
+        ReflectionUtils.makeAccessible(method);
+    }
+
+    /** The usual mistakes end the start; {@link #witness} finds all others when they happen. */
+    private static void requireSynchronous(String name, Method declared, Class<?> type) {
+        MergedAnnotations ofMethod = MergedAnnotations.from(declared, SearchStrategy.TYPE_HIERARCHY);
+        MergedAnnotations ofType = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY);
+        boolean leavesTransaction = propagation(ofMethod)
+                .or(() -> propagation(ofType))
+                .filter(how -> how.matches("REQUIRES_NEW|NOT_SUPPORTED|NEVER"))
+                .isPresent();
+        if (ofMethod.isPresent(Async.class) || ofType.isPresent(Async.class) || leavesTransaction) {
+            throw new SettingException("remove @Async or the propagation from the listener " + name
+                    + ", its class and their supertypes: it must run in the transaction of its position");
+        } else if (declared.getReturnType() != void.class) {
+            throw new SettingException("make the method " + declared.getName() + " of the listener " + name
+                    + " return void: its work must be done when it returns");
+        }
+    }
+
+    private static Optional<String> propagation(MergedAnnotations annotations) {
+        MergedAnnotation<?> ofSpring = annotations.get("org.springframework.transaction.annotation.Transactional");
+        MergedAnnotation<?> ofJakarta = annotations.get("jakarta.transaction.Transactional");
+        return ofSpring.getValue("propagation")
+                .or(() -> ofJakarta.getValue("value"))
+                .map(Object::toString);
+    }
+
+    /** A proxy with the same aspects as the bean's, and the witness between them and the target. */
+    private Object witnessed(Advised original) {
+        ProxyFactory copy = new ProxyFactory(original.getProxiedInterfaces());
+        copy.setProxyTargetClass(AopUtils.isCglibProxy(original));
+        copy.setExposeProxy(original.isExposeProxy());
+        copy.setPreFiltered(original.isPreFiltered());
+        copy.addAdvisors(original.getAdvisors());
+        if (AopProxyUtils.getSingletonTarget(original) instanceof Advised inner) {
+            copy.setTarget(witnessed(inner));
+        } else {
+            copy.setTargetSource(original.getTargetSource());
+            copy.addAdvice((MethodInterceptor) this::witness);
+        }
+        return copy.getProxy(original.getClass().getClassLoader());
+    }
+
+    private Object witness(MethodInvocation invocation) throws Throwable {
+        if (!invocation.getMethod().getName().equals(method.getName())) {
+            return invocation.proceed(); // an aspect asks the bean something else
+        }
+        Call call = current;
+        if (call == null
+                || !call.thread.equals(Thread.currentThread())
+                || !call.transaction.equals(positions.transaction())) {
+            throw notRun();
+        }
+        try {
+            Object result = invocation.proceed();
+            call.returned = true;
+            return result;
+        } catch (Throwable e) {
+            call.thrown = e;
+            throw e;
+        }
+    }
+
+    private static ListenerException notRun() {
+        return new ListenerException(
+                "an aspect skips it, or moves it to another thread or transaction; exclude it from that aspect");
+    }
+
+    /** Throws what the method has thrown, even if an aspect has swallowed that or has tried again. */
+    void invoke(Object... arguments) {
+        Call call = new Call(positions.transaction());
+        current = call;
+        try {
+            ReflectionUtils.invokeMethod(method, bean, arguments);
+        } finally {
+            current = null;
+        }
+        if (call.thrown != null) {
+            ReflectionUtils.rethrowRuntimeException(call.thrown);
+        } else if (proxied && !call.returned) {
+            throw notRun();
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package org.tallystick.spring;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.tallystick.api.Ledger;
+
+/** Creates the ledger's tables before whatever may refer to them at the start: migrations, scripts, and JPA's validation. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnMissingBean(Ledger.class)
+final class MigrationHooks {
+    private static final String LIQUIBASE = "liquibase.integration.spring.SpringLiquibase";
+    private static final String JPA = "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean";
+    private static final String SCRIPTS = "org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer";
+
+    @Bean
+    static BeanPostProcessor ledgerTablesBeforeInitializers(ApplicationContext context) {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessBeforeInitialization(Object bean, String name) {
+                if (isA(bean, LIQUIBASE)) {
+                    context.getBean(LedgerTables.class).create(dataSourceOf(bean));
+                } else if (isA(bean, JPA) || (isA(bean, SCRIPTS) && hasSchemaScript(context))) {
+                    context.getBean(LedgerTables.class).create(Optional.empty());
+                }
+                return bean;
+            }
+        };
+    }
+
+    /** By name, as the host may lack the class. */
+    private static boolean isA(Object bean, String className) {
+        for (Class<?> type = bean.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().equals(className)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The result of a bean's {@code getDataSource()}, if it has that method. */
+    static Optional<DataSource> dataSourceOf(Object bean) {
+        Method getter = ClassUtils.getMethodIfAvailable(bean.getClass(), "getDataSource");
+        return getter != null && ReflectionUtils.invokeMethod(getter, bean) instanceof DataSource source
+                ? Optional.of(source)
+                : Optional.empty();
+    }
+
+    /** Every application with JDBC has the bean for scripts; one without scripts can start while its database is away. */
+    private static boolean hasSchemaScript(ApplicationContext context) {
+        return context.getResource("classpath:schema.sql").exists()
+                || Binder.get(context.getEnvironment())
+                        .bind("spring.sql.init.schema-locations", Bindable.listOf(String.class))
+                        .isBound();
+    }
+
+    /** Flyway rejects a schema that has tables before its first run, so they are made just after that check. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.flywaydb.core.api.callback.Callback")
+    @ConditionalOnMissingBean(Ledger.class)
+    static class ForFlyway {
+        @Bean
+        Callback ledgerTablesCallback(LedgerTables tables) {
+            return new BeforeMigrate(tables);
+        }
+    }
+
+    private record BeforeMigrate(LedgerTables tables) implements Callback {
+        @Override
+        public boolean supports(Event event, Context context) {
+            return event == Event.BEFORE_MIGRATE;
+        }
+
+        @Override
+        public boolean canHandleInTransaction(Event event, Context context) {
+            return true;
+        }
+
+        @Override
+        public void handle(Event event, Context context) {
+            tables.create(Optional.ofNullable(context.getConfiguration().getDataSource()));
+        }
+
+        @Override
+        public String getCallbackName() {
+            return "tallystick";
+        }
+    }
+}

@@ -1,0 +1,266 @@
+package org.tallystick.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.tallystick.spring.Hosts.awaitNotes;
+import static org.tallystick.spring.Hosts.ring;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.Id;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.Table;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.Banner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.autoconfigure.liquibase.LiquibaseAutoConfiguration;
+import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
+import org.springframework.boot.autoconfigure.sql.init.SqlInitializationAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.tallystick.api.AccountClient;
+import org.tallystick.projection.Postgres;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.projection.Town;
+import org.tallystick.spi.runtime.SystemRuntime;
+
+/** The starter with Spring Boot's own pool, migrations and JPA, on a new database of PostgreSQL for each test. */
+@Timeout(240)
+@EnabledIf(value = "isInstalled", disabledReason = "needs the programs of PostgreSQL")
+class SpringOnPostgresIT {
+    private static final AtomicInteger DATABASES = new AtomicInteger();
+    private static Postgres postgres;
+
+    private String name;
+    private DataSource database;
+
+    static boolean isInstalled() {
+        return Postgres.programs().isPresent();
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        postgres = new Postgres();
+        for (String role : new String[] {"town", "migrator"}) {
+            Town.sql(
+                    postgres.source(),
+                    "create role " + role + " login password '"
+                            + postgres.source().getPassword() + "'");
+        }
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        postgres.close();
+    }
+
+    @BeforeEach
+    void createDatabase() throws SQLException {
+        name = "host" + DATABASES.incrementAndGet();
+        Town.sql(postgres.source(), "create database " + name + " owner town");
+        database = postgres.source(name, "town");
+    }
+
+    private ApplicationContextRunner host(Class<?>... more) {
+        return Hosts.inMemory()
+                .withConfiguration(AutoConfigurations.of(
+                        DataSourceAutoConfiguration.class,
+                        JdbcTemplateAutoConfiguration.class,
+                        DataSourceTransactionManagerAutoConfiguration.class))
+                .withConfiguration(AutoConfigurations.of(more))
+                .withPropertyValues(
+                        "spring.datasource.url=jdbc:postgresql://127.0.0.1:"
+                                + postgres.source().getPortNumbers()[0] + "/" + name + "?sslmode=disable",
+                        "spring.datasource.username=town",
+                        "spring.datasource.password=" + postgres.source().getPassword(),
+                        "spring.datasource.hikari.minimum-idle=1");
+    }
+
+    private void assertIndexedAndProjected(ApplicationContext context) throws SQLException {
+        assertThat(Town.sql(database, "select tablename from pg_indexes where indexname = 'rung_by_number'"))
+                .containsExactly("ledger_bell_rung_events");
+        ring(context, 5);
+        await().atMost(Hosts.PATIENCE)
+                .untilAsserted(() -> assertThat(Town.sql(database, "select number from ledger_bell_rung_events"))
+                        .containsExactly("5"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {FlywayAutoConfiguration.class, LiquibaseAutoConfiguration.class})
+    void aMigrationIndexesALedgerTableOfANewDatabase(Class<?> tool) {
+        host(tool, SqlInitializationAutoConfiguration.class)
+                .withPropertyValues(
+                        "spring.flyway.locations=classpath:migrations",
+                        "spring.liquibase.change-log=classpath:liquibase.sql",
+                        "spring.liquibase.analytics-enabled=false")
+                .run(this::assertIndexedAndProjected);
+    }
+
+    @Test
+    void aScriptDoesSoToo() {
+        host(SqlInitializationAutoConfiguration.class)
+                .withPropertyValues(
+                        "spring.sql.init.mode=always",
+                        "spring.sql.init.schema-locations=classpath:migrations/V1__index.sql")
+                .run(this::assertIndexedAndProjected);
+    }
+
+    @Test
+    void theUserOfTheMigrationsOwnsTheTablesOfTheHostsOwnProjection() throws SQLException {
+        Town.sql(
+                postgres.source(name, "test"),
+                "alter database " + name + " owner to migrator;"
+                        + " alter default privileges for role migrator grant select, insert, update, delete on tables to town");
+        host(FlywayAutoConfiguration.class)
+                .withBean(SqlProjection.class, () -> SqlProjection.into(database))
+                .withPropertyValues(
+                        "spring.flyway.locations=classpath:migrations",
+                        "spring.flyway.user=migrator",
+                        "spring.flyway.password=" + postgres.source().getPassword())
+                .run(context -> {
+                    assertIndexedAndProjected(context);
+                    assertThat(context.getBean(SqlProjection.class).lag().problem())
+                            .isEmpty();
+                });
+    }
+
+    record Tolerant(JdbcTemplate sql) {
+        @LedgerEventListener("tolerant")
+        void note(Bell.Rung rung) {
+            sql.update("insert into notes values (?)", rung.number());
+            try {
+                sql.update("insert into notes values (0)");
+            } catch (DuplicateKeyException e) {
+                assertThat(rung.number()).isGreaterThan(1); // and nothing else, so that no statement of its own fails
+            }
+        }
+    }
+
+    @Test
+    void aListenerThatCatchesADuplicateKeyGoesOnWithAllThatItHasWritten() throws SQLException {
+        Town.sql(database, "create table notes (number bigint primary key)");
+        host().withBean(Tolerant.class).run(context -> {
+            ring(context, 1, 2, 3);
+
+            awaitNotes(database, 0L, 1L, 2L, 3L);
+        });
+    }
+
+    @Entity
+    @Table(name = "notes")
+    public static class Note {
+        @Id
+        long number;
+    }
+
+    @Entity
+    @Table(name = "ledger_bell_rung_events")
+    public static class Ringing {
+        @Id
+        byte[] rowKey;
+
+        long number;
+    }
+
+    static class Persistent {
+        private final AtomicBoolean hasFailed = new AtomicBoolean();
+
+        @PersistenceContext
+        EntityManager entities;
+
+        @LedgerEventListener("persistent")
+        void note(Bell.Rung rung) {
+            Note note = new Note();
+            note.number = rung.number();
+            entities.persist(note);
+            entities.flush();
+            if (!hasFailed.getAndSet(true)) {
+                throw new IllegalStateException("after writing");
+            }
+        }
+    }
+
+    @Test
+    void jpaValidatesALedgerTableAndSharesTheTransactionOfThePosition() throws SQLException {
+        Town.sql(database, "create table notes (number bigint primary key)");
+        host(HibernateJpaAutoConfiguration.class)
+                .withBean(
+                        PersistenceManagedTypes.class,
+                        () -> PersistenceManagedTypes.of(Note.class.getName(), Ringing.class.getName()))
+                .withPropertyValues("spring.jpa.hibernate.ddl-auto=validate")
+                .withBean(Persistent.class)
+                .run(context -> {
+                    ring(context, 1, 2);
+
+                    awaitNotes(database, 1L, 2L);
+                });
+    }
+
+    /** An application whose listener ends the process. */
+    @ImportAutoConfiguration(LedgerAutoConfiguration.class)
+    static class Quitter {
+        @LedgerEventListener("quitter")
+        @SuppressWarnings("SystemExitOutsideMain")
+        void quit(Bell.Rung rung) {
+            Thread listener = Thread.currentThread();
+            SpringApplication.getShutdownHandlers() // these run when the application has closed
+                    .add(() -> System.out.println(
+                            "given up on: " + SystemRuntime.joinAll(List.of(listener), Duration.ofHours(1))));
+            System.exit(7);
+        }
+
+        public static void main(String[] arguments) throws InterruptedException {
+            ApplicationContext context = new SpringApplicationBuilder(Quitter.class, InMemoryLedger.class, Bell.class)
+                    .bannerMode(Banner.Mode.OFF)
+                    .run();
+            context.getBean(AccountClient.class).call(new Bell.Ring(1));
+            Thread.currentThread().join();
+        }
+    }
+
+    @Test
+    void aListenerThatExitsIsNotWaitedFor(@TempDir Path directory) throws Exception {
+        Path output = directory.resolve("output");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Quitter.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor()).as(Files.readString(output)).isEqualTo(7);
+            assertThat(output).content().contains("given up on: true");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package org.tallystick.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.spring.Hosts.awaitHealth;
+import static org.tallystick.spring.Hosts.awaitNotes;
+import static org.tallystick.spring.Hosts.ring;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.tallystick.contract.Contract;
+import org.tallystick.node.SettingException;
+
+/** Whatever Spring wraps round a listener or a contract, no event is lost or handled twice. */
+@Timeout(240)
+class WrappedBeansTest {
+    @TempDir
+    private Path directory;
+
+    private DataSource database;
+
+    @BeforeEach
+    void createDatabase() {
+        database = Hosts.h2(directory, "own");
+    }
+
+    private ApplicationContextRunner host() {
+        return Hosts.inMemory()
+                .withPropertyValues("tallystick.projection=false")
+                .withBean(DataSource.class, () -> database)
+                .withBean(JdbcTemplate.class, database);
+    }
+
+    /** Writes, and then fails the first time. */
+    static class Clumsy {
+        private final JdbcTemplate sql;
+        private final AtomicBoolean hasFailed = new AtomicBoolean();
+
+        Clumsy(JdbcTemplate sql) {
+            this.sql = sql;
+        }
+
+        @LedgerEventListener("clumsy")
+        @Transactional
+        public void note(Bell.Rung rung) {
+            sql.update("insert into notes values (?)", rung.number());
+            if (!hasFailed.getAndSet(true)) {
+                throw new IllegalStateException("a secret");
+            }
+        }
+    }
+
+    @EnableTransactionManagement(proxyTargetClass = true)
+    static class WithTransactions {}
+
+    @Test
+    void theManagerOfAnotherDatabaseIsNotTrustedWithThePosition() {
+        DataSource other = Hosts.h2(directory, "other");
+        host().withBean(DataSourceTransactionManager.class, other)
+                .withUserConfiguration(WithTransactions.class, Clumsy.class)
+                .run(context -> {
+                    ring(context, 1, 2);
+
+                    awaitNotes(database, 1L, 2L);
+                });
+    }
+
+    enum Meddling {
+        SWALLOWS,
+        RETRIES,
+        SKIPS,
+        CHANGES_THREAD,
+        CHANGES_TRANSACTION
+    }
+
+    @Aspect
+    static class Meddler {
+        private final Meddling how;
+        private final DataSource database;
+        final AtomicBoolean meddles = new AtomicBoolean(true);
+
+        Meddler(Meddling how, DataSource database) {
+            this.how = how;
+            this.database = database;
+        }
+
+        @Around(
+                "execution(* org.tallystick.spring.WrappedBeansTest.Clumsy.*(..)) || target(org.tallystick.contract.Contract)")
+        public Object around(ProceedingJoinPoint call) throws Throwable {
+            if (!meddles.get()) {
+                return call.proceed();
+            }
+            TransactionTemplate own = new TransactionTemplate(new DataSourceTransactionManager(database));
+            own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+            switch (how) {
+                case SWALLOWS -> quietly(call);
+                case RETRIES -> {
+                    if (!quietly(call)) {
+                        quietly(call);
+                    }
+                }
+                case SKIPS -> {}
+                case CHANGES_THREAD -> CompletableFuture.runAsync(() -> quietly(call));
+                case CHANGES_TRANSACTION -> own.execute(status -> quietly(call));
+            }
+            return null;
+        }
+
+        private static boolean quietly(ProceedingJoinPoint call) {
+            try {
+                call.proceed();
+                return true;
+            } catch (Throwable e) {
+                return false;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noAspectMakesAnEventCountAsHandledOrTouchesAContract(Meddling how) {
+        Meddler meddler = new Meddler(how, database);
+        host().withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class))
+                .withBean(Meddler.class, () -> meddler)
+                .withBean(Clumsy.class)
+                .run(context -> {
+                    assertThat(AopUtils.isAopProxy(context.getBean(Bell.class))).isFalse();
+                    ring(context, 1);
+                    if (how != Meddling.SWALLOWS && how != Meddling.RETRIES) {
+                        awaitHealth(context, "The listener clumsy waits: an aspect");
+                        awaitNotes(database);
+                        meddler.meddles.set(false);
+                    }
+
+                    awaitNotes(database, 1L);
+                });
+    }
+
+    @Test
+    void aProxyThatTheHostMakesOfAContractIsTakenOff() {
+        Bell bell = new Bell();
+        Contract<?> proxy = (Contract<?>) new ProxyFactory(new ProxyFactory(bell).getProxy()).getProxy();
+
+        assertThat(ContractBeans.unwrap(List.of(proxy))).containsExactly(bell);
+    }
+
+    static class Plain {
+        @LedgerEventListener("plain")
+        public void hear(Bell.Rung rung) {}
+    }
+
+    @Async
+    static class AsyncBase {}
+
+    static class AsyncSuperclass extends AsyncBase {
+        @LedgerEventListener("child")
+        public void hear(Bell.Rung rung) {}
+    }
+
+    @Async
+    static class AsyncSubclass extends Plain {}
+
+    @Async
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Background {}
+
+    interface InBackground {
+        @Background
+        void hear(Bell.Rung rung);
+    }
+
+    static class AsyncByInterface implements InBackground {
+        @Override
+        @LedgerEventListener("implementation")
+        public void hear(Bell.Rung rung) {}
+    }
+
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    static class OwnTransaction extends Plain {}
+
+    @jakarta.transaction.Transactional(jakarta.transaction.Transactional.TxType.NOT_SUPPORTED)
+    static class NoTransaction extends Plain {}
+
+    @Scope("prototype")
+    static class Prototype extends Plain {}
+
+    static class AnswersLater {
+        @LedgerEventListener("later")
+        public CompletableFuture<Void> hear(Bell.Rung rung) {
+            return new CompletableFuture<>();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                AsyncSuperclass.class,
+                AsyncSubclass.class,
+                AsyncByInterface.class,
+                OwnTransaction.class,
+                NoTransaction.class,
+                Prototype.class,
+                AnswersLater.class
+            })
+    void aListenerThatWouldLeaveItsTransactionEndsTheStart(Class<?> listener) {
+        host().withUserConfiguration(listener)
+                .run(context -> assertThat(context).getFailure().hasRootCauseInstanceOf(SettingException.class));
+    }
+
+    static class Hidden {
+        @Bean
+        Consumer<Bell.Rung> hidden(JdbcTemplate sql) {
+            return new Consumer<>() {
+                @Override
+                @LedgerEventListener("hidden")
+                public void accept(Bell.Rung rung) {
+                    sql.update("insert into notes values (?)", -rung.number());
+                }
+            };
+        }
+    }
+
+    @Test
+    void lazyBeansMissNoEvent() {
+        host().withInitializer(context ->
+                        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+                .withUserConfiguration(Clumsy.class, Hidden.class)
+                .run(context -> {
+                    ring(context, 1);
+                    awaitNotes(database, 1L);
+
+                    context.getBean("hidden");
+
+                    awaitNotes(database, -1L, 1L);
+                });
+    }
+}
