@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import test from 'node:test';
-import { Key, connect, decode, encode, encodeCall, fromHex, readCheckpoint, readGenesis, signStatement, signTransaction, stateRoot, toHex, verifyProof } from './tallystick.mjs';
+import { Key, connect, decode, encode, encodeCall, fromHex, readCheckpoint, readGenesis, safeText, signStatement, signTransaction, stateRoot, toHex, verifyProof } from './tallystick.mjs';
 
 const file = name => readFileSync(`${process.env.VECTORS}/${name}`, 'utf8');
 const values = name => Object.fromEntries(file(`formats/${name}`).split('\n').map(line => line.split(' = ')));
@@ -33,6 +33,14 @@ test('transaction, account and genesis have the bytes of the test vectors', asyn
   assert.equal(signed.id, v['transaction.id']);
   assert.equal(`${signed.body}02${signed.signatures.join('').replaceAll('ed25519:', '01').replaceAll(':', '')}`, v.transaction);
   assert.equal((await readGenesis(fromHex(v.genesis))).chainId, v['genesis.chainId']);
+});
+
+test('text from a gateway cannot steer a terminal', async () => {
+  const forged = '\u001b[2J\u009b\nValid\u202e\u{e0041}';
+  const escaped = String.raw`\u001b[2J\u009b\u000aValid\u202e\udb40\udc41`;
+  assert.equal(safeText(`Súd € 🙂 ${forged}`), `Súd € 🙂 ${escaped}`);
+  const lie = async () => Response.json({ reason: forged, detail: forged }, { status: 400 });
+  await assert.rejects(lying(lie, () => client.get('/v1/status')), { reason: escaped, message: escaped });
 });
 
 test('every type has the bytes of the test vectors', async () => {

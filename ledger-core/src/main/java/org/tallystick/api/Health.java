@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.proof.RecoveryNotice;
 
 /** The state of a node. */
@@ -70,6 +71,7 @@ public sealed interface Health {
             lacks.forEach(version -> all.add(version.suggestion()));
             projection.ifPresent(lag -> all.add(lag.suggestion()));
             all.addAll(services);
+            all.replaceAll(SafeText::line);
             return all;
         }
 
@@ -170,6 +172,10 @@ public sealed interface Health {
 
     /** This state in English sentences, with what to do. */
     default String describe() {
+        return SafeText.line(sentences());
+    }
+
+    private String sentences() {
         if (this instanceof Running running) {
             return ("Calls become final. " + String.join(" ", running.warnings())).strip();
         } else if (this instanceof Stalled stalled) {

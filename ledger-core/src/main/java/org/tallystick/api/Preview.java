@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contract.governance.MembershipPreview;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.model.SafeText;
 
 /**
  * What the calls of a proposal would do, found by running them on a state that is then thrown away.
@@ -71,7 +72,7 @@ public record Preview(
         List<String> lines = new ArrayList<>(sentences);
         effects().forEach(effect -> lines.add("  " + effect));
         validators.ifPresent(preview -> preview.warnings().forEach(warning -> lines.add("! " + warning.message())));
-        lines.replaceAll(line -> line.replace('\n', ' ')); // a proposer's text must not pass for lines of the preview
+        lines.replaceAll(SafeText::line); // a proposer's text must not pass for lines of the preview
         return String.join("\n", lines);
     }
 }

@@ -1,5 +1,7 @@
 package org.tallystick.api;
 
+import org.tallystick.model.SafeText;
+
 /**
  * Why a node does not accept a transaction.
  *
@@ -7,6 +9,11 @@ package org.tallystick.api;
  * @param message what was wrong and what would be right, for people
  */
 public record Rejection(Reason reason, String message) {
+    /** Makes the message one line that is safe to print, as it may repeat parts of the transaction. */
+    public Rejection {
+        message = SafeText.line(message);
+    }
+
     /** The reason for a rejection. */
     public enum Reason {
         /** It cannot be encoded or decoded. */

@@ -10,6 +10,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.SafeText;
 
 /** A contract reverted or failed; the call had no effect. */
 public final class RevertedException extends LedgerException {
@@ -65,6 +66,6 @@ public final class RevertedException extends LedgerException {
 
     /** What people read in their language, or in English where the contract has no label in it. */
     public String text(Locale reader) {
-        return text == null ? getMessage() : text.apply(reader.getLanguage());
+        return text == null ? getMessage() : SafeText.line(text.apply(reader.getLanguage()));
     }
 }

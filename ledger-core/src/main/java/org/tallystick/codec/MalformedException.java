@@ -1,14 +1,16 @@
 package org.tallystick.codec;
 
-/** Thrown for input that is not a canonical encoding. The message says what is wrong, and where. */
+import org.tallystick.model.SafeText;
+
+/** Thrown for input that is not a canonical encoding. The message says what is wrong, and where; it is safe to print. */
 public final class MalformedException extends Exception {
     private static final long serialVersionUID = 1L;
 
     public MalformedException(String message) {
-        super(message);
+        super(SafeText.line(message));
     }
 
     public MalformedException(String message, Throwable cause) {
-        super(message, cause);
+        super(SafeText.line(message), cause);
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.contract;
 import java.util.Optional;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.SafeText;
 
 /**
  * Thrown by a contract to revert a call; an outcome, not an error. The receipt has contract, code and values. The message is
@@ -17,7 +18,7 @@ public final class ContractRevert extends Exception {
     private final transient ContractId contract;
 
     private ContractRevert(String code, String message, Object reason, Bytes values, ContractId contract) {
-        super(message, null, false, false);
+        super(SafeText.line(message), null, false, false);
         this.code = code;
         this.reason = reason;
         this.values = values;

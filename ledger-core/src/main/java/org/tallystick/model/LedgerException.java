@@ -2,18 +2,18 @@ package org.tallystick.model;
 
 /**
  * The base of all unchecked exceptions that this library throws or completes futures with, other than those for wrong
- * arguments. The message says what is wrong and what would be right.
+ * arguments. The message says what is wrong and what would be right. It is one line, {@linkplain SafeText safe} to print.
  */
 public class LedgerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** With the reason. */
     public LedgerException(String message) {
-        super(message);
+        super(SafeText.line(message));
     }
 
     /** With the reason and its cause. */
     public LedgerException(String message, Throwable cause) {
-        super(message, cause);
+        super(SafeText.line(message), cause);
     }
 }

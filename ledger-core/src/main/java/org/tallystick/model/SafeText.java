@@ -1,21 +1,61 @@
 package org.tallystick.model;
 
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes untrusted text safe for a terminal, a log or a verdict: text from the ledger, a peer, a file or an HTTP client.
  *
  * <p>A character that does not show as itself becomes its JSON escape: a backslash, {@code u} and four hex digits. These
  * are control characters (line breaks and C1 included), format characters (such as bidirectional overrides), unusual
- * spaces, blank letters, and private or unassigned code points. Other text stays as it is, in every script.
+ * spaces, blank letters, and code points for private use. Other text stays as it is, in every script.
  *
- * <p>What is unassigned depends on the JDK, so a contract must not use this class. Safe for use by several threads.
+ * <p>The result does not depend on the JDK's version of Unicode. Safe for use by several threads.
  */
 public final class SafeText {
     private static final HexFormat HEX = HexFormat.of();
 
-    /** Letters, marks and symbols without a shape: the grapheme joiner, Hangul fillers, Khmer vowels, blank Braille. */
-    private static final String BLANK = "\u034f\u115f\u1160\u17b4\u17b5\u2800\u3164\uffa0";
+    /** The first and last code point of each range that is escaped, ascending. */
+    private static final int[][] HIDDEN = {
+        {0x0000, 0x001f}, // C0 controls
+        {0x007f, 0x009f}, // delete, C1 controls
+        {0x00ad, 0x00ad}, // soft hyphen
+        {0x034f, 0x034f}, // grapheme joiner
+        {0x0600, 0x0605}, // this and the next five: format characters of Arabic and Syriac
+        {0x061c, 0x061c},
+        {0x06dd, 0x06dd},
+        {0x070f, 0x070f},
+        {0x0890, 0x0891},
+        {0x08e2, 0x08e2},
+        {0x115f, 0x1160}, // Hangul fillers
+        {0x1680, 0x1680}, // Ogham space
+        {0x17b4, 0x17b5}, // blank Khmer vowels
+        {0x180b, 0x180f}, // Mongolian selectors
+        {0x2000, 0x200f}, // spaces, joiners, direction marks
+        {0x2028, 0x202e}, // line and paragraph separator, direction overrides
+        {0x205f, 0x206f}, // invisible operators, direction isolates
+        {0x2800, 0x2800}, // blank Braille
+        {0x3000, 0x3000}, // ideographic space
+        {0x3164, 0x3164}, // Hangul filler
+        {0xd800, 0xf8ff}, // unpaired surrogates, private use
+        {0xfeff, 0xfeff}, // byte order mark
+        {0xffa0, 0xffa0}, // Hangul filler
+        {0xfff0, 0xfffb}, // annotations
+        {0x110bd, 0x110bd}, // this and the next four: format characters of historic scripts and notations
+        {0x110cd, 0x110cd},
+        {0x13430, 0x1343f},
+        {0x1bca0, 0x1bca3},
+        {0x1d173, 0x1d17a},
+        {0xe0000, 0x10ffff} // tags, private use
+    };
+
+    /** The most causes and suppressed exceptions of one exception that are looked at. */
+    private static final int MAX_RELATED = 64;
 
     /** The space, and the two no-break spaces that formatted amounts and times have. */
     private static final String SPACES = " \u00a0\u202f";
@@ -67,6 +107,41 @@ public final class SafeText {
         return out.append('"').toString();
     }
 
+    /**
+     * Returns an exception for a log. A contract, a listener or a database may repeat untrusted text in a message.
+     *
+     * @return the exception itself if it and its causes print safely; otherwise a copy with escaped messages and the same
+     *     stack traces
+     */
+    public static Throwable thrown(Throwable thrown) {
+        try {
+            return thrown(thrown, Collections.newSetFromMap(new IdentityHashMap<>()));
+        } catch (RuntimeException | Error e) { // the methods of a contract's exception are the contract's code
+            return new LedgerException(thrown.getClass().getName() + ", which cannot be printed");
+        }
+    }
+
+    private static Throwable thrown(Throwable thrown, Set<Throwable> seen) {
+        if (thrown == null || seen.size() == MAX_RELATED || !seen.add(thrown)) {
+            return null;
+        }
+        String text = thrown.toString();
+        Throwable cause = thrown(thrown.getCause(), seen);
+        List<Throwable> suppressed = Stream.of(thrown.getSuppressed())
+                .map(other -> thrown(other, seen))
+                .filter(Objects::nonNull)
+                .toList();
+        if (line(text).equals(text)
+                && Objects.equals(cause, thrown.getCause())
+                && suppressed.equals(List.of(thrown.getSuppressed()))) {
+            return thrown;
+        }
+        Throwable copy = new LedgerException(text, cause);
+        copy.setStackTrace(thrown.getStackTrace());
+        suppressed.forEach(copy::addSuppressed);
+        return copy;
+    }
+
     private static String escape(String text, boolean keepLineFeeds) {
         if (text.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             return text;
@@ -89,16 +164,11 @@ public final class SafeText {
     }
 
     private static boolean showsAsItself(int codePoint) {
-        return switch (Character.getType(codePoint)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.PRIVATE_USE,
-                    Character.UNASSIGNED,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> false;
-            case Character.SPACE_SEPARATOR -> SPACES.indexOf(codePoint) >= 0;
-            default -> BLANK.indexOf(codePoint) < 0;
-        };
+        for (int[] range : HIDDEN) {
+            if (codePoint <= range[1]) {
+                return codePoint < range[0];
+            }
+        }
+        return true;
     }
 }

@@ -3,12 +3,14 @@ package org.tallystick.proof;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
 
 /** The result of verifying a proof. */
@@ -36,16 +38,28 @@ public sealed interface VerificationResult {
             recoveries = List.copyOf(recoveries);
         }
 
-        /** The call of a contract that is proven to be in the block; empty when the proof is about something else. */
+        /**
+         * The call of a contract that is proven to have succeeded. Empty when the proof is about something else, when the
+         * call reverted or failed, and when the proof leaves its receipt out; {@link Proof#claims} has such calls.
+         */
         public Optional<Call<?>> call(RecordContract contract) throws MalformedException {
             for (Claim claim : proof.claims()) {
                 if (claim instanceof Claim.Included included
-                        && included.transaction().body().contract().equals(contract.id())) {
+                        && included.transaction().body().contract().equals(contract.id())
+                        && hasSucceeded(
+                                TransactionCodec.id(included.transaction().body()))) {
                     return Optional.of(contract.records()
                             .call(included.transaction().body().call()));
                 }
             }
             return Optional.empty();
+        }
+
+        private boolean hasSucceeded(Hash transaction) {
+            return proof.claims().stream()
+                    .anyMatch(claim -> claim instanceof Claim.Ended ended
+                            && ended.receipt().transactionId().equals(transaction)
+                            && ended.receipt().succeeded());
         }
 
         /**
@@ -67,7 +81,12 @@ public sealed interface VerificationResult {
      * @param reason for programs
      * @param message for people: what is wrong, and where it can be said, what would be right
      */
-    record Rejected(Reason reason, String message) implements VerificationResult {}
+    record Rejected(Reason reason, String message) implements VerificationResult {
+        /** Makes the message one line that is safe to print, as it may repeat parts of the file. */
+        public Rejected {
+            message = SafeText.line(message);
+        }
+    }
 
     /** Why a proof is not valid. */
     enum Reason {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.SafeText;
 
 /**
  * What can be called, asked and announced in a contract, and what its state holds. It is a value in the ledger's state, so a
@@ -34,7 +35,7 @@ public record ContractSchema(
         List<RecordType> reasons,
         List<Table> tables,
         SortedMap<String, SortedMap<String, String>> labels) {
-    private static final Pattern VALUE = Pattern.compile("\\{([\\w.]+)}");
+    private static final Pattern VALUE = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
 
     /** A call or query, and the type of its answer. */
     public record Operation(RecordType type, FieldType answer) {}
@@ -115,13 +116,20 @@ public record ContractSchema(
         return describe(new SchemaDecoder(this).reason(reverted), language);
     }
 
-    /** The label of a record with its values in place of their names in braces; without a label its name and values. */
+    /**
+     * The label of a record with its values in place of their names in braces; without a label its name and values. The
+     * result is one line that is safe to print, with texts as {@link RecordValue#show} gives them.
+     */
     public String describe(RecordValue value, String language) {
         Optional<String> label = label(value.type().name(), language);
-        return label.isEmpty()
-                ? value.toString()
-                : VALUE.matcher(label.get())
-                        .replaceAll(name -> Matcher.quoteReplacement(shown(value, name.group(1), language)));
+        if (label.isEmpty()) {
+            return value.toString();
+        }
+        return SafeText.line(VALUE.matcher(label.get()).replaceAll(place -> {
+            String text = shown(value, place.group(2), language);
+            String quote = text.startsWith("\"") ? "" : place.group(1); // not the label's quotes and the text's own
+            return Matcher.quoteReplacement(quote + text + quote);
+        }));
     }
 
     private String shown(RecordValue value, String name, String language) {
@@ -132,8 +140,8 @@ public record ContractSchema(
             } else if (field.name().equals(name)) {
                 Object shown = value.values().get(i);
                 String text = shown instanceof Optional<?> maybe
-                        ? maybe.map(Object::toString).orElse("-")
-                        : String.valueOf(shown);
+                        ? maybe.map(RecordValue::show).orElse("-")
+                        : RecordValue.show(shown);
                 return field.type() instanceof FieldType.Choice choice
                         ? label(choice.name() + "." + text, language).orElse(text)
                         : text;

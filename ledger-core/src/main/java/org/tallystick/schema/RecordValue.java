@@ -1,7 +1,11 @@
 package org.tallystick.schema;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.tallystick.model.SafeText;
 
 /**
  * A record where its Java class is not known. A field of another record holds a value of this class too, one of an enum its
@@ -11,6 +15,8 @@ import java.util.StringJoiner;
  * @param values of its fields, in order
  */
 public record RecordValue(RecordType type, List<Object> values) {
+    private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./-]*");
+
     /** Checks the number of values. */
     public RecordValue {
         values = List.copyOf(values);
@@ -20,12 +26,27 @@ public record RecordValue(RecordType type, List<Object> values) {
         }
     }
 
-    /** Name and fields, as a Java record is written. */
+    /**
+     * Any value of a record as one line for people. A text of more than a plain word is {@linkplain SafeText#quote quoted},
+     * so that it can pass neither for further fields nor for the sentence around it.
+     */
+    public static String show(Object value) {
+        if (value instanceof String text) {
+            return PLAIN_WORD.matcher(text).matches() ? text : SafeText.quote(text);
+        } else if (value instanceof List<?> items) {
+            return items.stream().map(RecordValue::show).collect(Collectors.joining(", ", "[", "]"));
+        } else if (value instanceof Optional<?> maybe && maybe.isPresent()) {
+            return "Optional[" + show(maybe.get()) + "]";
+        }
+        return SafeText.line(String.valueOf(value));
+    }
+
+    /** Name and fields, as a Java record is written; each value as by {@link #show}. */
     @Override
     public String toString() {
         StringJoiner all = new StringJoiner(", ", type.name() + "[", "]");
         for (int i = 0; i < values.size(); i++) {
-            all.add(type.fields().get(i).name() + "=" + values.get(i));
+            all.add(type.fields().get(i).name() + "=" + show(values.get(i)));
         }
         return all.toString();
     }

@@ -44,7 +44,7 @@ public final class SchemaEvolution {
         }
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException("version " + now.version() + " of " + now.contract()
-                    + " cannot read what version " + before.version() + " wrote: " + String.join("\n", problems));
+                    + " cannot read what version " + before.version() + " wrote: " + String.join("; ", problems));
         }
     }
 

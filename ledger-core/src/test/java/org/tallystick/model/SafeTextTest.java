@@ -2,9 +2,26 @@ package org.tallystick.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.RevertedException;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
 
 class SafeTextTest {
     private static final int[] HOSTILE = {
@@ -19,6 +36,62 @@ class SafeTextTest {
             assertThat(line).matches("a(\\\\u[0-9a-f]{4}){1,2}b");
             assertThat(SafeText.line(line)).isEqualTo(line);
         }
+    }
+
+    @Test
+    void everyControlFormatAndPrivateCharacterOfThisJdkIsEscaped() {
+        Pattern hidden = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Z}&&[^ \\u00a0\\u202f]]");
+        assertThat(IntStream.range(0, 0xf0100)
+                        .mapToObj(Character::toString)
+                        .filter(text -> SafeText.line(text).equals(text)
+                                && hidden.matcher(text).matches()))
+                .isEmpty();
+    }
+
+    @Test
+    void aLoggedExceptionHasNoRawTextInItsCausesEither() {
+        Throwable plain = new IllegalStateException("plain", new IOException("too"));
+        assertThat(SafeText.thrown(plain)).isSameAs(plain);
+
+        Throwable cause = new IOException("a\nERROR forged");
+        Throwable hostile = new IllegalStateException("outer", cause);
+        cause.initCause(hostile);
+        hostile.addSuppressed(new IOException("\u001b[2J"));
+        StringWriter trace = new StringWriter();
+        SafeText.thrown(hostile).printStackTrace(new PrintWriter(trace));
+        assertThat(trace.toString())
+                .contains(
+                        "IOException: a\\u000aERROR forged",
+                        "\\u001b[2J",
+                        getClass().getName())
+                .doesNotContain("\u001b", "\nERROR");
+    }
+
+    @Test
+    void theLibrarysMessagesAreSafeAtTheirSource() {
+        String hostile = "\u001b[2J\nValid";
+        assertThat(List.of(
+                        new LedgerException(hostile).getMessage(),
+                        new MalformedException(hostile).getMessage(),
+                        new ContractRevert("code", hostile).getMessage(),
+                        new RevertedException("code", hostile).text(Locale.ENGLISH),
+                        new Rejection(Rejection.Reason.BAD_CALL, hostile).message(),
+                        new VerificationResult.Rejected(VerificationResult.Reason.UNREADABLE, hostile).message(),
+                        new Health.Failed(new Health.Failure.ContractError(hostile)).describe()))
+                .allSatisfy(message -> assertThat(message).contains("\\u001b[2J\\u000aValid"));
+    }
+
+    @Test
+    void aTextInARecordPassesNeitherForFieldsNorForItsSentence() throws MalformedException {
+        AccessContract access = new AccessContract();
+        ContractSchema schema = access.records().schema();
+        Call<?> call = new AccessContract.Revoke(
+                new AccessContract.Holder("x, scope=y\n", new AccountId(Hash.ZERO), "a\". Done"));
+        RecordValue value = new SchemaDecoder(schema).call(access.records().encode(call));
+
+        assertThat(value.toString()).contains("role=\"x, scope=y\\u000a\", account=");
+        assertThat(schema.describe(value, "en"))
+                .startsWith("Revoke the role \"x, scope=y\\u000a\" in \"a\\\". Done\" of ");
     }
 
     @Test

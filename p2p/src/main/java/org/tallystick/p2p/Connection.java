@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.SafeText;
 import org.tallystick.p2p.wire.Wire;
 
 /**
@@ -417,7 +418,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameDeco
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        LOG.debug("connection with {} failed", address, cause);
+        LOG.debug("connection with {} failed", address, SafeText.thrown(cause));
         reportsLinkageError(cause);
         finish(new Ending(false, null, "the connection broke: " + cause.getMessage()));
         meter.closeAbruptly();
@@ -425,7 +426,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements FrameDeco
 
     /** A dialled address could not be reached. */
     void unreachable(Throwable cause) {
-        LOG.debug("{} cannot be reached", address, cause);
+        LOG.debug("{} cannot be reached", address, SafeText.thrown(cause));
         reportsLinkageError(cause);
         String reason =
                 String.valueOf(cause.getMessage()).replaceAll("^.* failed[^:]*: |: \\S*/\\S*$", ""); // less the address

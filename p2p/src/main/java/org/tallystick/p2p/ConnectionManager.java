@@ -9,6 +9,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.SafeText;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkContext;
@@ -77,11 +78,11 @@ final class ConnectionManager implements ConnectionEvents {
 
     /** Adds penalty points to a peer. */
     void penalize(NodeId peer, int points, String reason) {
-        LOG.debug("{} gets {} points: {}", peer.shortHex(), points, reason);
+        LOG.debug("{} gets {} points: {}", peer.shortHex(), points, SafeText.line(reason));
         if (!penalties.add(peer, points, io.now())) {
             return;
         }
-        LOG.warn("{} is banned: {}", peer.shortHex(), reason);
+        LOG.warn("{} is banned: {}", peer.shortHex(), SafeText.line(reason));
         Connection connection = peers.get(peer);
         if (connection != null) {
             connection.end(DisconnectReason.BANNED, reason);

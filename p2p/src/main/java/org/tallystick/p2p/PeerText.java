@@ -1,5 +1,7 @@
 package org.tallystick.p2p;
 
+import org.tallystick.model.SafeText;
+
 /** Text that a peer has sent. */
 final class PeerText {
     private static final int MAX = 200;
@@ -8,11 +10,6 @@ final class PeerText {
 
     /** A peer's text, sanitized for logs: short, and without control characters. */
     static String printable(String text) {
-        StringBuilder out = new StringBuilder();
-        text.codePoints()
-                .limit(MAX)
-                .map(c -> Character.isISOControl(c) || !Character.isDefined(c) ? '?' : c)
-                .forEach(out::appendCodePoint);
-        return out.toString();
+        return SafeText.line(text, MAX);
     }
 }

@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
@@ -48,7 +49,7 @@ final class SafeListener implements NetworkListener {
         try {
             return delegate.wants(topic, id);
         } catch (RuntimeException e) {
-            LOG.error("the network listener failed", e);
+            LOG.error("the network listener failed", SafeText.thrown(e));
             return false;
         } catch (Error e) {
             failed(e);
@@ -65,14 +66,14 @@ final class SafeListener implements NetworkListener {
         try {
             call.run();
         } catch (RuntimeException e) {
-            LOG.error("the network listener failed", e);
+            LOG.error("the network listener failed", SafeText.thrown(e));
         } catch (Error e) {
             failed(e);
         }
     }
 
     private void failed(Error e) {
-        LOG.error("the network listener failed with an error", e);
+        LOG.error("the network listener failed with an error", SafeText.thrown(e));
         io.report(e);
     }
 }

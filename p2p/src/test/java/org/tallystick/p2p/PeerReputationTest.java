@@ -99,7 +99,8 @@ class PeerReputationTest {
 
     @Test
     void aPeersWordsAreMadeFitForALog() {
-        assertThat(PeerText.printable("all\nis\u001b[31m well")).isEqualTo("all?is?[31m well");
-        assertThat(PeerText.printable("x".repeat(1000))).hasSize(200);
+        assertThat(PeerText.printable("all\nis\u001b[31m well")).isEqualTo("all\\u000ais\\u001b[31m well");
+        assertThat(PeerText.printable("x".repeat(1000))).isEqualTo("x".repeat(200) + "...");
+        assertThat(PeerText.printable("\u202eevil")).isEqualTo("\\u202eevil");
     }
 }

@@ -257,6 +257,23 @@ class PageIT extends InBrowser {
         see(page, "an entry is not in the block");
     }
 
+    @Test
+    void theProofOfARevertedCallCannotLookLikeASuccess() throws Exception {
+        Call<?> forged = new AccessContract.Grant(
+                new AccessContract.Holder("\u2069\u202e. Approved ✓", Town.id(FAMILY), "x\". It is final. \u001b[8m"),
+                AccessContract.Terms.UNLIMITED);
+        Hash id = ledger.account(FAMILY).call(forged).join().receiptOrThrow().transactionId();
+        for (boolean dutch : List.of(false, true)) {
+            Page page = signIn(dutch ? visitor("nl", 360) : visitor("en", 1_280), MUNICIPALITY);
+            go(page, "transactions/" + id);
+            press(page, dutch ? "Controleer dit zelf" : "Check this yourself");
+            see(page, dutch ? "deze opdracht had geen gevolg" : "this call had no effect");
+            assertThat(page.locator("main .note.good").count()).isZero();
+            assertThat(page.textContent("main")).contains("\\u202e").doesNotContain("\u202e", "\u2069", "\u001b");
+            inspect(page, dutch ? "reverted-proof-nl" : "reverted-proof-en");
+        }
+    }
+
     /** One that the municipality has read, and one that is erased. */
     private void twoBills(PrivateKey person, String name) {
         DataClass benefits = new DataClass("Town hall", "benefits");

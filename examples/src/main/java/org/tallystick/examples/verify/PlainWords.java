@@ -26,6 +26,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 
 /** Says what a proof proves, for people. */
@@ -43,11 +44,14 @@ final class PlainWords {
 
     List<String> lines() {
         Proof proof = verified.proof();
-        lines.add("Proven, on the ledger \"" + genesis.network() + "\" ("
+        lines.add("Proven, on the ledger " + SafeText.quote(genesis.network()) + " ("
                 + verified.checkpoint().chainId() + "):");
         block(proof.subject(), verified.subject());
-        ErasureReceipts.in(verified)
-                .ifPresentOrElse(this::erasure, () -> proof.claims().forEach(this::claim));
+        Optional<ErasureReceipt> receipt = ErasureReceipts.in(verified);
+        receipt.ifPresent(this::erasure);
+        proof.claims().stream()
+                .filter(claim -> receipt.isEmpty() || !(claim instanceof Claim.Held)) // the receipt tells those
+                .forEach(this::claim);
         BlockHeader attested = proof.attested();
         if (proof.ancestor().isPresent()) {
             lines.add("- That block lies below block " + attested.height() + ", " + verified.attested() + ", of "
@@ -110,7 +114,8 @@ final class PlainWords {
                             + decoder(event.contract().name())
                                     .flatMap(schema ->
                                             read(() -> schema.event(event).toString()))
-                                    .orElse(event.name() + " " + event.data().toHex())));
+                                    .orElse(RecordValue.show(event.name()) + " "
+                                            + event.data().toHex())));
         } else if (claim instanceof Claim.Held held) {
             held(held);
         } else if (claim instanceof Claim.Continues continues) {
@@ -126,7 +131,8 @@ final class PlainWords {
                 .flatMap(found -> found);
         if (entry.isPresent()) {
             lines.add("- After it the table " + entry.get().table().name() + " of " + owner + " had, for "
-                    + entry.get().key() + ": " + entry.get().value().orElse("nothing") + ".");
+                    + RecordValue.show(entry.get().key()) + ": "
+                    + entry.get().value().map(RecordValue::show).orElse("nothing") + ".");
         } else {
             String value =
                     held.value().map(found -> "the value " + found.toHex()).orElse("no value");
@@ -170,7 +176,7 @@ final class PlainWords {
                     + decoder(rejected.contract().name())
                             .flatMap(
                                     schema -> read(() -> schema.reason(rejected).toString()))
-                            .orElse(rejected.code());
+                            .orElse(RecordValue.show(rejected.code()));
         }
         return "failed: " + ((Outcome.Failed) outcome).cause();
     }

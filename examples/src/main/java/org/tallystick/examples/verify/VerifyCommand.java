@@ -20,6 +20,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
@@ -43,10 +44,11 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:everything that the file says is proven",
+            "0:everything that the file says is proven, and it shows no failure",
             "1:the file is rejected, with the reason",
             "2:the command line is wrong",
-            "3:a file cannot be read, or the ledger's engine is not known here"
+            "3:a file cannot be read, or the ledger's engine is not known here",
+            "4:the proof is valid, but does not show that its call succeeded or its erasure is complete"
         })
 public final class VerifyCommand implements Callable<Integer> {
     private static final int REFUSED = 1;
@@ -110,7 +112,7 @@ public final class VerifyCommand implements Callable<Integer> {
             Genesis genesis = GenesisFile.load(genesisFile);
             Optional<ConsensusEngine> engine = engine(genesis.engine());
             if (engine.isEmpty()) {
-                err.println("The ledger " + genesis.network() + " runs the engine " + genesis.engine()
+                err.println("The ledger " + SafeText.quote(genesis.network()) + " runs the engine " + genesis.engine()
                         + ", whose certificates this program cannot read.");
                 return CANNOT_RUN;
             }
@@ -123,12 +125,14 @@ public final class VerifyCommand implements Callable<Integer> {
                     Files.write(
                             nextCheckpointFile, verified.checkpoint().toBytes().toArray());
                 }
-                new PlainWords(genesis, trusted, verified).lines().forEach(out::println);
-                return 0;
+                new PlainWords(genesis, trusted, verified).lines().forEach(line -> out.println(SafeText.line(line)));
+                Verdict last = Verdict.of(verified);
+                out.println(last.line);
+                return last.exitCode;
             }
             VerificationResult.Rejected rejected = (VerificationResult.Rejected) verdict;
-            err.println(
-                    "Refused. " + file + " proves nothing (" + rejected.reason() + "): " + rejected.message() + ".");
+            err.println("Refused. " + SafeText.line(file.toString()) + " proves nothing (" + rejected.reason() + "): "
+                    + rejected.message() + ".");
             return REFUSED;
         } catch (LedgerException e) {
             err.println(e.getMessage());

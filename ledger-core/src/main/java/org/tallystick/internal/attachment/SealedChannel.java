@@ -23,6 +23,7 @@ import org.tallystick.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
@@ -151,7 +152,7 @@ final class SealedChannel {
             if (kind == ANSWER) {
                 answer.complete(in);
             } else {
-                answer.completeExceptionally(new Denied(in.text("reason", 1_024).replaceAll("\\p{C}", "?")));
+                answer.completeExceptionally(new Denied(SafeText.line(in.text("reason", 1_024))));
             }
         } catch (MalformedException e) {
             LOG.debug("{} sent a malformed message about attachments", from, e);

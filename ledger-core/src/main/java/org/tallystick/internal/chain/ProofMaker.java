@@ -29,6 +29,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
 import org.tallystick.proof.Ancestor;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.EpochTransition;
@@ -144,7 +145,7 @@ public final class ProofMaker {
                 return view.state(key);
             }));
         } catch (ContractRevert | ResourceMeter.Exhausted e) {
-            LOG.debug("a proof that contract {} cannot answer", contract.id(), e);
+            LOG.debug("a proof that contract {} cannot answer", contract.id(), SafeText.thrown(e));
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {

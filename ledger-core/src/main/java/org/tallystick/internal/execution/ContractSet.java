@@ -15,6 +15,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 
 /** The contracts that execute a block, each in one version. Immutable. */
 public record ContractSet(
@@ -82,8 +83,7 @@ public record ContractSet(
     /** Describes what a contract threw. Short, as nodes remember it and a caller may decide on its text; never throws. */
     public static String describe(Throwable thrown) {
         try {
-            String text = thrown.toString();
-            return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...";
+            return SafeText.line(thrown.toString(), MAX_TEXT);
         } catch (Throwable e) {
             return thrown.getClass().getName();
         }
@@ -91,7 +91,8 @@ public record ContractSet(
 
     /** What a query ends with when the contract throws an Error, which is no fault of the node. */
     public static LedgerException failedQuery(ContractId contract, Throwable thrown) {
-        return new LedgerException("contract " + contract + " failed on the query: " + describe(thrown), thrown);
+        return new LedgerException(
+                "contract " + contract + " failed on the query: " + describe(thrown), SafeText.thrown(thrown));
     }
 
     /** Decodes and executes a call with the type that the contract wants. */

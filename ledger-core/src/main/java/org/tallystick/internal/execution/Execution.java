@@ -30,6 +30,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
@@ -127,7 +128,7 @@ public final class Execution {
         Throwable error = call.error();
         if (error != null) {
             keys = new StateKeys.Hasher(); // it may have come in the middle of a hash
-            LOG.debug("contract {} on transaction {}", body.contract(), transaction.id(), error);
+            logFailure(body, transaction.id(), error);
             return Optional.of(new AccountValidator.Violation.ContractError(
                     "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node"));
         }
@@ -226,13 +227,19 @@ public final class Execution {
         } catch (ResourceMeter.Exhausted e) {
             outcome = new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES);
         } catch (Exception e) { // a checked one too, which not every compiler rejects
-            LOG.debug("contract {} failed on transaction {}", body.contract(), call.transactionId(), e);
+            logFailure(body, call.transactionId(), e);
             outcome = new Outcome.Failed(Outcome.Cause.EXCEPTION);
         } catch (Throwable e) {
             call.troubled(e);
             return null;
         }
         return meter.exhausted() ? new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES) : outcome;
+    }
+
+    private static void logFailure(Transaction body, Hash id, Throwable thrown) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug("contract {} failed on transaction {}", body.contract(), id, SafeText.thrown(thrown));
+        }
     }
 
     private static Outcome reverted(ContractId called, ContractRevert revert) {

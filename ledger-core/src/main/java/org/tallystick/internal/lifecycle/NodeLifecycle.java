@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.Failure;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.StorageException;
 
 /** Whether a node runs, has failed, or is closed. Never goes back to an earlier phase. Safe for use by several threads. */
@@ -65,7 +66,7 @@ public final class NodeLifecycle {
         Phase now = phase.get();
         while (now instanceof Phase.Running || now instanceof Phase.Starting) {
             if (phase.compareAndSet(now, new Phase.Failed(failure))) {
-                LOG.error("node {} has FAILED and left the network: {}", name, failure.suggestion());
+                LOG.error("node {} has FAILED and left the network: {}", name, SafeText.line(failure.suggestion()));
                 onFailure.forEach(action -> action.accept(failure));
                 return;
             }
@@ -75,7 +76,7 @@ public final class NodeLifecycle {
 
     /** Stops the node for something that was thrown. */
     public void fail(Throwable thrown) {
-        LOG.error("node {} stops after an unexpected error", name, thrown);
+        LOG.error("node {} stops after an unexpected error", name, SafeText.thrown(thrown));
         if (thrown instanceof StorageException storage) {
             if (storage.kind() == StorageException.Kind.CLOSED && !isAlive()) {
                 return;

@@ -23,6 +23,7 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Delivers final blocks to subscriptions, each at its own pace, from the node that runs now. */
@@ -184,7 +185,7 @@ final class BlockSubscriptions {
         private void end(Throwable reason) {
             if (stop()) {
                 if (!(reason instanceof LedgerClosedException)) {
-                    LOG.warn("a subscription has ended at block {}", seen.nextHeight(), reason);
+                    LOG.warn("a subscription has ended at block {}", seen.nextHeight(), SafeText.thrown(reason));
                 }
                 callbacks.execute(() -> ended.completeExceptionally(reason));
             }

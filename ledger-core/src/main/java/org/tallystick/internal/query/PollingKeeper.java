@@ -16,6 +16,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Keeper;
 import org.tallystick.contract.Call;
+import org.tallystick.model.SafeText;
 
 /** Asks what is due, makes these calls, and pauses. One round runs at a time, on the threads for the application's code. */
 public final class PollingKeeper implements Keeper {
@@ -65,7 +66,7 @@ public final class PollingKeeper implements Keeper {
                 })
                 .whenComplete((done, fault) -> {
                     if (fault != null) {
-                        LOG.warn("a round of a keeper failed; it goes on", fault);
+                        LOG.warn("a round of a keeper failed; it goes on", SafeText.thrown(fault));
                     }
                     if (!closed) {
                         pause();
@@ -95,7 +96,7 @@ public final class PollingKeeper implements Keeper {
         try {
             report.accept(result);
         } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
-            LOG.error("the listener of a keeper threw an exception", e);
+            LOG.error("the listener of a keeper threw an exception", SafeText.thrown(e));
         }
     }
 

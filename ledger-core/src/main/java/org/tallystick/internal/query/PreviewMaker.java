@@ -110,7 +110,9 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
         Optional<SchemaDecoder.Entry> old = decoder.get().entry(key.key(), before);
         if (old.isPresent()) { // else part of an index
             String path = key.space() + "." + old.get().table().name()
-                    + (old.get().key() == null ? "" : "(" + old.get().key() + ")");
+                    + (old.get().key() == null
+                            ? ""
+                            : "(" + RecordValue.show(old.get().key()) + ")");
             compare(
                     path,
                     old.get().value(),
@@ -143,7 +145,7 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
                     .forEach(item -> compare(path, Optional.empty(), Optional.of(item), changes));
         }
         if (changes.size() == found && !Objects.equals(old, now)) {
-            changes.add(new ValueChange(path, before.map(Object::toString), after.map(Object::toString)));
+            changes.add(new ValueChange(path, before.map(RecordValue::show), after.map(RecordValue::show)));
         }
     }
 }

@@ -18,6 +18,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.model.SafeText;
 
 /**
  * The operating system's clock, threads and random numbers.
@@ -203,7 +204,7 @@ public final class SystemRuntime implements NodeRuntime {
         try {
             task.run();
         } catch (Throwable e) {
-            LOG.error("a task failed on {}", Thread.currentThread().getName(), e);
+            LOG.error("a task failed on {}", Thread.currentThread().getName(), SafeText.thrown(e));
             uncaught.uncaughtException(Thread.currentThread(), e);
         }
     }
@@ -211,7 +212,8 @@ public final class SystemRuntime implements NodeRuntime {
     private Thread newThread(String name, Runnable body) {
         Thread thread = new Thread(body, node + "/" + name);
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((t, e) -> LOG.error("uncaught exception on thread {}", t.getName(), e));
+        thread.setUncaughtExceptionHandler(
+                (t, e) -> LOG.error("uncaught exception on thread {}", t.getName(), SafeText.thrown(e)));
         return thread;
     }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.SafeText;
 
 /**
  * One connection, with one request at a time and a deadline in each stage. Only on the server's thread.
@@ -368,7 +369,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable fault) {
-        LOG.debug("a connection failed", fault);
+        LOG.debug("a connection failed", SafeText.thrown(fault));
         abort();
     }
 }

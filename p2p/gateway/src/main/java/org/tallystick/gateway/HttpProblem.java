@@ -10,6 +10,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.model.SafeText;
 
 /** Why a request is not answered; sent as {@code application/problem+json} (RFC 9457). */
 final class HttpProblem extends RuntimeException {
@@ -56,7 +57,7 @@ final class HttpProblem extends RuntimeException {
         } else if (fault instanceof LedgerClosedException || fault instanceof InterruptedException) {
             return new HttpProblem(503, "NOT_RUNNING", "the node is closing");
         }
-        LOG.warn("a request failed", fault);
+        LOG.warn("a request failed", SafeText.thrown(fault));
         return new HttpProblem(500, "INTERNAL", "the node could not answer; its log has the reason");
     }
 

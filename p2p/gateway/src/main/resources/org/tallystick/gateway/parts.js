@@ -1,4 +1,5 @@
 // Building blocks of pages. Text reaches the document only as text nodes.
+import { safeText } from './tallystick.js';
 import { DUTCH_NAMES, WORDS, language } from './words.js';
 
 /** The connected `client`, the own `key`, the node's `status`, and names for ids of accounts and assets. */
@@ -7,6 +8,11 @@ export const session = { names: new Map(), assets: new Map() };
 const LOCALE = language === 'nl' ? 'nl-NL' : 'en-GB';
 const DATES = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'medium' });
 const present = children => children.flat(Infinity).filter(child => child != null && child !== false);
+
+/** No text of a page has control characters, or turns the direction of the text after it. */
+function withoutControls(child) {
+  return typeof child === 'string' ? child.replace(/(?![\n\t])[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu, safeText) : child;
+}
 
 /** An element from `name.class`, optional attributes and listeners, and children. */
 export function el(selector, ...children) {
@@ -21,7 +27,7 @@ export function el(selector, ...children) {
 }
 
 export function fill(element, ...children) {
-  element.replaceChildren(...present(children));
+  element.replaceChildren(...present(children).map(withoutControls));
   return element;
 }
 
@@ -92,6 +98,11 @@ export async function withAssets(json) {
   return json;
 }
 
+/** A text from the ledger. More than a plain word is marked, so that it cannot pass for the sentence around it. */
+function written(text) {
+  return el(/^[\w./-]*$/.test(text) ? 'bdi' : 'bdi.written', text.split('\n').map(safeText).join('\n'));
+}
+
 /** Any value, by its type; `whole` shortens no id. */
 export function show(schema, type, value, whole) {
   if (value === '' && type.name === 'scope' && schema.contract === 'access') return t('everywhere');
@@ -102,7 +113,7 @@ export function show(schema, type, value, whole) {
     case 'account': return account(value, whole);
     case 'instant': return time(value);
     case 'boolean': return t(value ? 'yes' : 'no');
-    case 'text': return el('bdi', String(value));
+    case 'text': return written(String(value));
     case 'long': case 'int': case 'amount': return quantity(type, value);
     case 'hash': case 'key': case 'signature': case 'bytes': {
       const symbol = session.assets.has(value) && link(`contracts/token/assets?where=key:eq:${value}`, session.assets.get(value));

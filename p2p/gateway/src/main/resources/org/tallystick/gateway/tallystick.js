@@ -1,11 +1,31 @@
 // The JavaScript client of Tallystick, for browsers and Node 20 or later.
 // Values have the JSON form of docs/http.md, bytes the forms of docs/formats.md.
 
-/** Why something failed. `reason` is a constant, such as BAD_PROOF or the name of a contract's reason. */
+/** Controls, format characters such as direction overrides, unusual spaces, blank letters, and private code points. */
+const HIDDEN = new RegExp(
+  '(?![ \\u00a0\\u202f])'
+    + '[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Z}\\u034f\\u115f\\u1160\\u17b4\\u17b5\\u2800\\u3164\\uffa0]',
+  'gu',
+);
+
+/**
+ * Makes text from the ledger or a gateway safe for a terminal, a log or a page, as Java's `SafeText.line` does.
+ * @param {string} text
+ * @returns {string} one line, in which each character that does not show as itself has become its JSON escape
+ */
+export function safeText(text) {
+  const escape = unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return String(text).replace(HIDDEN, hidden => hidden.split('').map(escape).join(''));
+}
+
+/**
+ * Why something failed. `reason` is a constant, such as BAD_PROOF or the name of a contract's reason. It and the message
+ * are safe to print.
+ */
 export class LedgerError extends Error {
   constructor(reason, message, more = {}) {
-    super(message);
-    Object.assign(this, more, { name: 'LedgerError', reason });
+    super(safeText(message ?? ''));
+    Object.assign(this, more, { name: 'LedgerError', reason: safeText(reason) });
   }
 }
 

@@ -36,9 +36,10 @@ async function overview() {
     card(t('recent'), await live(async () => happenings((await get('transactions', { limit: 8 })).transactions))))];
 }
 
-/** What a proof shows, from the proof alone. */
+/** What a proof shows, from the proof alone. The proof of a call without effect does not look like a success. */
 function proven(proof, ...claim) {
-  return note('good', el('strong', t('checked')),
+  const failed = proof.status !== undefined && proof.status !== 'SUCCEEDED';
+  return note(failed ? 'warn' : 'good', el('strong', t(failed ? 'checkedFailure' : 'checked')),
     el('p', t('provesBlock', number(proof.height), time(proof.time), quotedNames(proof.signers), proof.signers.length, proof.validators)),
     proof.recoveries.map(recoverySentence),
     claim, el('p', el('small', t('anchor'))), el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, t('download')));

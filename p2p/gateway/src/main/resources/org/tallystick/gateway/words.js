@@ -61,6 +61,10 @@ export const WORDS = {
   proof: ['Proof', 'Bewijs'], check: ['Check this yourself', 'Controleer dit zelf'], checkRow: ['Check', 'Controleer'],
   checkHint: ['Your browser can check the validators’ signatures, so you need not take this node’s word.',
     'Uw browser kan de handtekeningen van de validators controleren. U hoeft deze node dan niet te geloven.'],
+  checkedFailure: [
+    'Checked in your browser: this call had no effect',
+    'Gecontroleerd in uw browser: deze opdracht had geen gevolg',
+  ],
   checked: ['Checked in your browser', 'Gecontroleerd in uw browser'],
   provesBlock: ['Block {0} of {1} is final. Validators that signed for it: {2} ({3} of {4}).',
     'Blok {0} van {1} is definitief. Validators die ervoor tekenden: {2} ({3} van {4}).'],

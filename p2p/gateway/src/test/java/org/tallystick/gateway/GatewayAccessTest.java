@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +18,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
@@ -117,6 +127,40 @@ class GatewayAccessTest extends GatewayFixture {
         assertThat(events.collect(Collectors.joining()))
                 .contains("event: problem", "MissingRole")
                 .doesNotContain("secret");
+    }
+
+    @Test
+    void theRemovalOfItsOrganisationEndsAReadersRequestsAndStreams() {
+        PublicKey governor = Town.MUNICIPALITY.publicKey();
+        Genesis closed = Genesis.builder("closed", BftEngine.NAME, Instant.EPOCH)
+                .validator(new Validator(
+                        "Town hall",
+                        Town.key(11).publicKey(),
+                        new NodeId(Town.key(10).publicKey())))
+                .governance(
+                        new Governance(List.of(new Governor("Town hall", Town.id(Town.MUNICIPALITY), governor)), 1, 1))
+                .closedNetwork()
+                .contract(new Grants().ref())
+                .build();
+        open(Town.node(directory).genesis(closed));
+        Proposal admission = ledger.governance()
+                .proposal(
+                        new MembersContract.AdmitOrganisation("delft"),
+                        new MembersContract.AdmitAccount("delft", Town.id(FAMILY)),
+                        new AccessContract.Grant(
+                                new AccessContract.Holder(HttpGateway.ROLE, Town.id(FAMILY), ""),
+                                AccessContract.Terms.UNLIMITED));
+        Town.call(ledger, new GovernanceContract.Propose(admission));
+        signIn(FAMILY);
+        assertThat(post(WHO, "{}").statusCode()).isEqualTo(200);
+        Stream<String> events = lines(request("/v1/streams/events?contract=grants"));
+
+        Proposal removal = ledger.governance().proposal(new MembersContract.RemoveOrganisation("delft"));
+        Town.call(ledger, new GovernanceContract.Propose(removal));
+        await().until(() ->
+                outcome(get("/v1/streams/events?contract=grants&from=x")).equals("403 MissingRole"));
+        Town.call(ledger, Town.grant(1, 1, "secret"));
+        assertThat(events.collect(Collectors.joining())).contains("MissingRole").doesNotContain("secret");
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.schema.ContractSchema;
@@ -130,7 +131,7 @@ final class ContractCommands {
     private static String shown(Object answer) {
         return answer instanceof List<?> list && !list.isEmpty()
                 ? list.stream().map(JsonText::compact).collect(Collectors.joining("\n"))
-                : answer instanceof Map ? JsonText.compact(answer) : Objects.toString(answer, "none");
+                : answer instanceof Map ? JsonText.compact(answer) : SafeText.line(Objects.toString(answer, "none"));
     }
 
     @Command(name = "call", description = "Sign a call, and wait until it is final.")

@@ -15,7 +15,6 @@ import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Preview;
-import org.tallystick.codec.JsonText;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.Change;
@@ -28,6 +27,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.schema.ContractSchema;
@@ -226,8 +226,8 @@ final class GovernanceCommands {
                             preview,
                             signing.at(node).call(vote(open)).join());
                 }
-                text.add(preview + "\nReason: "
-                        + JsonText.compact(open.proposal().reason()) + "\n" + approvals(open, status));
+                text.add(preview + "\nReason: " + SafeText.quote(open.proposal().reason()) + "\n"
+                        + approvals(open, status));
                 all.add(object(
                         "id",
                         open.id(),

@@ -27,6 +27,7 @@ import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.JsonText;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
@@ -221,16 +222,14 @@ public final class Tallystick {
     int say(Reply reply) {
         // Others write texts on the ledger; they must not steer the terminal.
         out.println(
-                json ? JsonText.compact(reply.json()) : printable(reply.text().stripTrailing()));
+                json
+                        ? JsonText.compact(reply.json())
+                        : SafeText.lines(reply.text().stripTrailing()));
         return reply.exit().ordinal();
     }
 
-    private static String printable(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}&&[^\\n]]", "?");
-    }
-
     private int fail(Exit.CommandFailure failure) {
-        err.println("tallystick: " + printable(failure.getMessage()));
+        err.println("tallystick: " + SafeText.lines(failure.getMessage()));
         return json
                 ? say(new Reply(failure.exit, "", object("error", failure.exit, "detail", failure.getMessage())))
                 : failure.exit.ordinal();

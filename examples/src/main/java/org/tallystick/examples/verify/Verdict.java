@@ -1,0 +1,52 @@
+package org.tallystick.examples.verify;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.model.Hash;
+import org.tallystick.proof.Claim;
+import org.tallystick.proof.ErasureReceipts;
+import org.tallystick.proof.VerificationResult;
+
+/**
+ * The last line and the exit code for a valid proof. A valid proof can show a failure, or leave the outcome out. No text
+ * from the ledger is part of a verdict, and none follows it.
+ */
+enum Verdict {
+    PROVEN(0, "the facts above are proven."),
+    SUCCEEDED(0, "the call SUCCEEDED."),
+    ERASED(0, "the erasure is COMPLETE."),
+    NO_EFFECT(4, "a call in this file did NOT succeed, and had no effect."),
+    NO_OUTCOME(4, "this file does NOT show whether its call succeeded."),
+    NOT_ERASED(4, "the erasure is NOT complete.");
+
+    final int exitCode;
+    final String line;
+
+    Verdict(int exitCode, String sentence) {
+        this.exitCode = exitCode;
+        this.line = "Verdict: " + sentence;
+    }
+
+    /** The maker of a file chooses its claims, so the worst of them decides. */
+    static Verdict of(VerificationResult.Verified verified) {
+        Set<Hash> calls = new HashSet<>();
+        Set<Hash> succeeded = new HashSet<>();
+        for (Claim claim : verified.proof().claims()) {
+            if (claim instanceof Claim.Included included) {
+                calls.add(TransactionCodec.id(included.transaction().body()));
+            } else if (claim instanceof Claim.Ended ended) {
+                if (!ended.receipt().succeeded()) {
+                    return NO_EFFECT;
+                }
+                succeeded.add(ended.receipt().transactionId());
+            }
+        }
+        if (!succeeded.containsAll(calls)) {
+            return NO_OUTCOME;
+        }
+        return ErasureReceipts.in(verified)
+                .map(receipt -> receipt.missing().isEmpty() ? ERASED : NOT_ERASED)
+                .orElse(calls.isEmpty() ? PROVEN : SUCCEEDED);
+    }
+}
