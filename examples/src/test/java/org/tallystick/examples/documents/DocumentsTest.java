@@ -31,6 +31,7 @@ class DocumentsTest {
             "decide.md",
             "change-a-contract.md",
             "members.md",
+            "quotas.md",
             "stop.md",
             "keeper.md",
             "found-a-network.md",

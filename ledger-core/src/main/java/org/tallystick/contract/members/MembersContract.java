@@ -154,7 +154,8 @@ public final class MembersContract extends QuotaRecords {
     final StateMap<Long, String> names = lookup("names", Long.class, String.class);
     final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
     final StateMap<AccountId, Long> removals = lookup("removals", AccountId.class, Long.class);
-    final StateMap<Payer, Budget> budgets = lookup("budgets", Payer.class, Budget.class);
+    final StateMap<Payer, Limits> quotas = lookup("quotas", Payer.class, Limits.class);
+    final StateMap<Payer, Usage> usage = lookup("usage", Payer.class, Usage.class);
     final StateValue<Quota> defaultQuota = value("defaultQuota", Quota.class);
 
     /** Without state of its own. */
@@ -282,7 +283,7 @@ public final class MembersContract extends QuotaRecords {
         require(byGovernors(context), new QuotaNeedsGovernors());
         Payer payer = Payer.of(
                 find(MembersState.directory(context), call.organisation()).name());
-        budgets.update(context, payer, Budget.UNUSED, budget -> budget.withQuota(call.quota()));
+        quotas.update(context, payer, Limits.NONE, limits -> limits.withQuota(call.quota()));
         context.emit(new QuotaSet(Optional.of(payer), call.quota()));
     }
 
@@ -292,9 +293,9 @@ public final class MembersContract extends QuotaRecords {
         Payer payer = new Payer(Payer.Purpose.CALLS, name, call.account());
         if (call.account().isPresent()) {
             requireOwn(MembersState.organisationOf(context, call.account().get()), name, byGovernors(context));
-            budgets.update(context, payer, Budget.UNUSED, budget -> budget.withQuota(call.quota()));
+            quotas.update(context, payer, Limits.NONE, limits -> limits.withQuota(call.quota()));
         } else {
-            budgets.update(context, payer, Budget.UNUSED, budget -> budget.withEachAccount(call.quota()));
+            quotas.update(context, payer, Limits.NONE, limits -> limits.withEachAccount(call.quota()));
         }
         context.emit(new AccountQuotaSet(name, call.account(), call.quota()));
     }

@@ -17,7 +17,7 @@ public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional
     public enum Purpose {
         /** The ordinary calls of an organisation, or of one of its accounts. */
         CALLS,
-        /** The ordinary calls of accounts that are not admitted. */
+        /** The calls of accounts that are not admitted, until the node has rejected them. */
         OUTSIDERS,
         /** A governor's calls of the contract {@code governance}. */
         GOVERNANCE,

@@ -17,7 +17,8 @@ import org.tallystick.model.MaxBytes;
  * The records of {@link MembersContract} that set and show quotas.
  *
  * <p>The ledger charges every transaction to its {@link Payer}, whether it succeeds or not. The charge is the bytes of the
- * transaction, its receipt and the state that it writes, or its resource units if those are more.
+ * transaction, its receipt and the state that it writes, or its resource units if those are more. The first transaction
+ * of a block pays for the block's header and certificate too.
  */
 public abstract sealed class QuotaRecords extends RecordContract permits MembersContract {
     /** The bytes a day of each {@linkplain Payer#isReserved reserved room}. Beyond them the organisation's quota pays. */
@@ -140,24 +141,25 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     public record QuotaNeedsGovernors() implements Reason {}
 
     /**
-     * What the state holds of a payer. Settings and use stand in one row, since every transaction reads both.
+     * What was set for a payer. Apart from its use, so that calls do not change what a proposal would do.
      *
      * @param quota its own, if it has one
      * @param eachAccount of an organisation: the limit of accounts that have none of their own
      */
-    record Budget(Optional<Quota> quota, Optional<Quota> eachAccount, long bytesUsed, long stateUsed, Instant asOf) {
-        static final Budget UNUSED = new Budget(Optional.empty(), Optional.empty(), 0, 0, Instant.EPOCH);
+    record Limits(Optional<Quota> quota, Optional<Quota> eachAccount) {
+        static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
 
-        Budget withQuota(Optional<Quota> next) {
-            return new Budget(next, eachAccount, bytesUsed, stateUsed, asOf);
+        Limits withQuota(Optional<Quota> next) {
+            return new Limits(next, eachAccount);
         }
 
-        Budget withEachAccount(Optional<Quota> next) {
-            return new Budget(quota, next, bytesUsed, stateUsed, asOf);
+        Limits withEachAccount(Optional<Quota> next) {
+            return new Limits(quota, next);
         }
+    }
 
-        QuotaUse use(Payer payer, Quota inForce) {
-            return new QuotaUse(payer, inForce, bytesUsed, stateUsed, asOf);
-        }
+    /** What a payer had used after its last transaction; see {@link QuotaUse}. */
+    record Usage(long bytesUsed, long stateUsed, Instant asOf) {
+        static final Usage NONE = new Usage(0, 0, Instant.EPOCH);
     }
 }

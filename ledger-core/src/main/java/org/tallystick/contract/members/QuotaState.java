@@ -5,9 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.members.Payer.Purpose;
-import org.tallystick.contract.members.QuotaRecords.Budget;
+import org.tallystick.contract.members.QuotaRecords.Limits;
 import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contract.members.QuotaRecords.Usage;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
@@ -15,7 +16,7 @@ import org.tallystick.model.Bytes;
 public final class QuotaState {
     private static final MembersContract TABLES = new MembersContract();
     private static final Quota RESERVED = new Quota(QuotaRecords.RESERVED_BYTES_PER_DAY, Quota.MAX);
-    private static final int BUDGETS = TABLES.budgets.stateKey(Payer.of("")).get(0);
+    private static final int USAGE = TABLES.usage.stateKey(Payer.of("")).get(0);
 
     /** The key of the {@link Directory}, which says among how many organisations room is shared. */
     public static final Bytes DIRECTORY = TABLES.directory.stateKey();
@@ -26,22 +27,22 @@ public final class QuotaState {
     public static List<QuotaUse> all(StateReader state) {
         return MembersState.directory(state).organisations().stream()
                 .map(organisation -> Payer.of(organisation.name()))
-                .map(payer -> use(state, payer, budget(state, payer)))
+                .map(payer -> use(state, payer, inForce(state, limits(state, payer))))
                 .toList();
     }
 
     /** The quotas that a sender's transaction must fit: the payer's, then the sender's own limit if it has one. */
     public static List<QuotaUse> of(StateReader state, Payer payer, AccountId sender) {
-        Budget shared = budget(state, payer);
-        QuotaUse ofPayer = use(state, payer, shared);
         if (payer.purpose() != Purpose.CALLS) {
-            return List.of(ofPayer);
+            return List.of(use(state, payer, RESERVED));
         }
+        Limits shared = limits(state, payer);
+        QuotaUse ofPayer = use(state, payer, inForce(state, shared));
         Payer account = new Payer(Purpose.CALLS, payer.organisation(), Optional.of(sender));
-        Budget own = budget(state, account);
-        return own.quota()
+        return limits(state, account)
+                .quota()
                 .or(shared::eachAccount)
-                .map(limit -> List.of(ofPayer, own.use(account, limit)))
+                .map(limit -> List.of(ofPayer, use(state, account, limit)))
                 .orElseGet(() -> List.of(ofPayer));
     }
 
@@ -51,31 +52,26 @@ public final class QuotaState {
      * @param use before the charge, refilled to the block's time
      * @param growth of the state in bytes; negative when it shrinks
      */
-    public static Map.Entry<Bytes, Bytes> charge(StateReader state, QuotaUse use, long bytes, long growth) {
-        Budget settings = budget(state, use.payer()); // the transaction itself may have changed them
-        Budget charged = new Budget(
-                settings.quota(),
-                settings.eachAccount(),
-                use.bytesUsed() + bytes,
-                Math.max(0, use.stateUsed() + growth),
-                use.asOf());
-        return Map.entry(TABLES.budgets.stateKey(use.payer()), TABLES.budgets.encode(charged));
+    public static Map.Entry<Bytes, Bytes> charge(QuotaUse use, long bytes, long growth) {
+        Usage charged = new Usage(use.bytesUsed() + bytes, Math.max(0, use.stateUsed() + growth), use.asOf());
+        return Map.entry(TABLES.usage.stateKey(use.payer()), TABLES.usage.encode(charged));
     }
 
-    /** Whether a key of the contract is that of a payer's quota and use, which nearly every block changes. */
-    public static boolean isBudget(Bytes key) {
-        return key.get(0) == BUDGETS;
+    /** Whether a key of the contract is that of a payer's use, which nearly every block changes. */
+    public static boolean isUsage(Bytes key) {
+        return key.get(0) == USAGE;
     }
 
-    private static Budget budget(StateReader state, Payer payer) {
-        return TABLES.budgets.get(state, payer).orElse(Budget.UNUSED);
+    private static Limits limits(StateReader state, Payer payer) {
+        return TABLES.quotas.get(state, payer).orElse(Limits.NONE);
     }
 
-    private static QuotaUse use(StateReader state, Payer payer, Budget budget) {
-        if (payer.purpose() != Purpose.CALLS) {
-            return budget.use(payer, RESERVED);
-        }
-        return budget.use(
-                payer, budget.quota().or(() -> TABLES.defaultQuota.get(state)).orElse(Quota.DEFAULT));
+    private static Quota inForce(StateReader state, Limits ofOrganisation) {
+        return ofOrganisation.quota().or(() -> TABLES.defaultQuota.get(state)).orElse(Quota.DEFAULT);
+    }
+
+    private static QuotaUse use(StateReader state, Payer payer, Quota quota) {
+        Usage usage = TABLES.usage.get(state, payer).orElse(Usage.NONE);
+        return new QuotaUse(payer, quota, usage.bytesUsed(), usage.stateUsed(), usage.asOf());
     }
 }

@@ -162,9 +162,11 @@ public record BlockBuilder(
                 shares.charge(new Resources(1, transaction.size(), execution.unitsUsed() - unitsBefore, now - before));
             } else if (violation instanceof Violation.BlockFull) {
                 break;
-            } else if (violation instanceof Violation.ContractError || violation instanceof Violation.OverQuota) {
-                leaveOut.accept(transaction.id(), violation);
-                begun = true;
+            } else if (!(violation instanceof Violation.SequenceUsed)) { // that one stands in a block not yet final
+                if (violation instanceof Violation.ContractError || violation instanceof Violation.OverQuota) {
+                    leaveOut.accept(transaction.id(), violation);
+                    begun = true;
+                }
                 shares.charge(new Resources(0, 0, 0, now - before));
             }
         }

@@ -102,7 +102,7 @@ public final class BlockCommitter {
         mempool.dropUnfit(intake::stillFits) // epochs may have ended meanwhile
                 .forEach(this::drop);
         mempool.dropForeign(account -> true, head).forEach(this::drop);
-        intake.dropOverQuota();
+        intake.dropOverQuota(List.of());
         tree.prune(head).forEach(given -> intake.takeBack(given.transactions()));
         intake.tellWork();
         engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), snapshot.certificate(), head.outlook()));
@@ -142,7 +142,7 @@ public final class BlockCommitter {
         if (!last.configHash().equals(last.nextConfigHash())) { // an epoch has ended
             mempool.dropUnfit(intake::stillFits).forEach(this::drop);
         }
-        intake.dropOverQuota();
+        intake.dropOverQuota(included);
         intake.tellWork(); // first, or the engine would ask for a block of what is final
         engine.accept(new EngineEvent.Finalized(
                 step.last().header(),
@@ -164,7 +164,7 @@ public final class BlockCommitter {
             for (Map.Entry<HashedKey, Optional<Bytes>> change : block.changes().entrySet()) {
                 StateKey key = change.getKey().key();
                 StateKeys.accountOf(key.space(), key.key()).ifPresent(changed::add);
-                boolean ofMembers = key.space().equals(MembersContract.ID.name()) && !QuotaState.isBudget(key.key());
+                boolean ofMembers = key.space().equals(MembersContract.ID.name()) && !QuotaState.isUsage(key.key());
                 if (ofMembers && change.getValue().isEmpty()) {
                     Optional<AccountId> removed = MembersState.accountOf(key.key());
                     removed.ifPresent(changed::add);

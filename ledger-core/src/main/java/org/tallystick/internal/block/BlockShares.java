@@ -46,6 +46,7 @@ final class BlockShares {
     private final double maxLead;
     private Share current;
     private double largestFinished;
+    private boolean hasTransaction;
 
     /**
      * @param byPayer the transactions of each payer in their order; of payers that have used the same the earlier goes first
@@ -66,7 +67,7 @@ final class BlockShares {
         }
         for (current = turns.poll(); current != null; current = turns.poll()) {
             if (current.waiting.hasNext()) {
-                boolean tooFarAhead = turns.isEmpty() && current.part >= largestFinished + maxLead;
+                boolean tooFarAhead = hasTransaction && turns.isEmpty() && current.part >= largestFinished + maxLead;
                 return tooFarAhead ? null : current.waiting.next();
             }
             largestFinished = Math.max(largestFinished, current.part);
@@ -76,6 +77,7 @@ final class BlockShares {
 
     /** Charges the payer of the last transaction that {@link #next} gave. */
     void charge(Resources used) {
+        hasTransaction |= used.transactions() > 0;
         current.used = current.used.plus(used);
         current.part = current.used.largestPartOf(limit);
     }

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.contract.StateReader;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
@@ -30,6 +29,14 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
 
     /** The state that the first transaction of a lane adds, whatever its outcome: a key of 35 bytes and a value of 8. */
     public static final int LANE_BYTES = StateOverlay.COST_OF_A_CHANGE + 35 + 8;
+
+    /**
+     * What the first transaction of a block pays for its header and certificate, and for the empty block that makes it final.
+     * Without it a payer that sends small calls one by one would write several times its quota.
+     */
+    static long ofBlock(int validators) {
+        return 2_048 + 80L * validators;
+    }
 
     /** The state that a transaction adds even if it fails. */
     static int laneGrowth(Transaction body) {
@@ -95,9 +102,8 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
 
     /** Records a charge in the state of a block. */
     void charge(StateOverlay block, StateKeys.Hasher keys, long bytes, long growth) {
-        StateReader members = block.of(MembersContract.ID);
         for (QuotaUse use : quotas) {
-            Map.Entry<Bytes, Bytes> row = QuotaState.charge(members, use, bytes, growth);
+            Map.Entry<Bytes, Bytes> row = QuotaState.charge(use, bytes, growth);
             block.put(HashedKey.of(StateKey.of(MembersContract.ID, row.getKey()), keys), row.getValue());
         }
     }

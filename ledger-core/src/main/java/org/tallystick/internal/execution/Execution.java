@@ -156,7 +156,9 @@ public final class Execution {
         receiptBytes += sizeOf(receipt);
         used = Math.addExact(used, receipt.resourcesUsed());
         if (!bill.quotas().isEmpty()) {
-            long bytes = transaction.size() + Bill.OVERHEAD + sizeOf(receipt) + written;
+            int validators = parent.outlook().config().validators().size();
+            long overhead = Bill.OVERHEAD + (receipt.index() == 0 ? Bill.ofBlock(validators) : 0);
+            long bytes = transaction.size() + overhead + sizeOf(receipt) + written;
             bill.charge(block, keys, Math.max(bytes, meter.used()), Bill.laneGrowth(body) + (succeeded ? growth : 0));
         }
         return Optional.empty();

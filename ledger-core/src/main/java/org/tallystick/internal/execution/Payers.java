@@ -45,7 +45,6 @@ public final class Payers {
 
     private static final Payer EVERYONE = Payer.of("");
     private static final Payer OUTSIDERS = new Payer(Purpose.OUTSIDERS, "", Optional.empty());
-    private static final Payer OBJECTORS = new Payer(Purpose.OBJECTION, "", Optional.empty());
     static final Bill FREE = new Bill(EVERYONE, List.of());
 
     private static final List<Bytes> STOP_CALLS = names(AccessContract.Stop.class, AccessContract.Resume.class);
@@ -164,7 +163,8 @@ public final class Payers {
         } else if (contract.equals(MembersContract.ID) && isOneOf(GATEKEEPING_CALLS, body.call())) {
             return byRole(Purpose.GATEKEEPING, MembersContract.GATEKEEPER, body, state, time);
         } else if (contract.equals(AccountsContract.ID) && hasMembers && isObjection(body, state)) {
-            return Optional.of(OBJECTORS);
+            return Optional.of(
+                    new Payer(Purpose.OBJECTION, ordinary(body, state).organisation(), Optional.empty()));
         }
         return Optional.empty();
     }

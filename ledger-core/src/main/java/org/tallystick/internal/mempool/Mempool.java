@@ -18,6 +18,7 @@ import org.tallystick.api.Rejection.Reason;
 import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.AccountValidator.Violation;
@@ -104,7 +105,7 @@ public final class Mempool {
         if (offer.rejection() != null) {
             return new Admission.Rejected(offer.rejection());
         }
-        Held held = shares.add(transaction, offer.bill(), since);
+        Held held = shares.add(transaction, offer.payer(), since);
         lanes.putIfAbsent(PendingLane.Key.of(transaction), offer.lane());
         offer.lane().put(held);
         byId.put(transaction.id(), held);
@@ -120,7 +121,7 @@ public final class Mempool {
     }
 
     /** Either a rejection, or the lane that a transaction goes into and who pays for it; the other parts are null. */
-    private record Offer(Rejection rejection, PendingLane lane, Bill bill) {
+    private record Offer(Rejection rejection, PendingLane lane, Payer payer) {
         static Offer rejected(Reason reason, String message) {
             return new Offer(new Rejection(reason, message), null, null);
         }
@@ -151,7 +152,7 @@ public final class Mempool {
         Bill bill = payers.bill(body, transaction.size(), state, now);
         organisations = payers.organisations(state);
         Optional<Rejection> noRoom = shares.check(transaction, bill, body.sequence() > lane.readyEnd(), organisations);
-        return new Offer(noRoom.orElse(null), lane, bill);
+        return new Offer(noRoom.orElse(null), lane, bill.payer());
     }
 
     private static Reason reasonOf(Violation violation) {
@@ -292,24 +293,43 @@ public final class Mempool {
         return keepOnly("the ledger's parameters no longer allow it", true, held -> fits.test(held.transaction));
     }
 
-    /** Drops what the quota of its payer no longer covers, so that no engine waits for a block that cannot come. */
-    public synchronized List<Dropped> dropOverQuota(StateReads state, long now) {
-        if (!payers.hasMembers()) {
+    /**
+     * Drops what a quota no longer covers, so that no engine waits for a block that cannot come. What this misses, such as
+     * an account whose limit was lowered, is found when a block is built or the transaction is overdue.
+     *
+     * @param included the transactions of the blocks that have just become final
+     */
+    public synchronized List<Dropped> dropOverQuota(List<EncodedTransaction> included, StateReads state, long now) {
+        if (!payers.hasMembers() || byId.isEmpty()) {
             return List.of();
         }
-        Map<Payer, Map<AccountId, Bill>> doubtful =
-                shares.runningShort((payer, sender) -> payers.bill(payer, sender, state, now));
-        if (doubtful.isEmpty()) {
+        Set<AccountId> charged = new HashSet<>();
+        included.forEach(
+                transaction -> charged.add(transaction.transaction().body().sender()));
+        Map<Payer, QuotaUse> low =
+                shares.runningShort((payer, sender) -> payers.bill(payer, sender, state, now), charged);
+        if (low.isEmpty()) {
             return List.of();
         }
         return keepOnly(OVER_QUOTA, false, held -> {
             Transaction body = held.body();
-            int size = held.transaction.size();
-            Bill bill = doubtful.getOrDefault(held.payer(), Map.of()).get(body.sender());
-            return bill == null
-                    || bill.shortfall(body, size).isEmpty()
-                    || payers.bill(body, size, state, now).shortfall(body, size).isEmpty(); // another may pay now
+            Payer payer = held.payer();
+            if (payer.isReserved()) { // its organisation may pay instead
+                int size = held.transaction.size();
+                return !low.containsKey(payer)
+                        || payers.bill(body, size, state, now)
+                                .shortfall(body, size)
+                                .isEmpty();
+            }
+            Payer account = new Payer(payer.purpose(), payer.organisation(), Optional.of(body.sender()));
+            return covers(low.get(payer), held) && covers(low.get(account), held);
         });
+    }
+
+    private static boolean covers(QuotaUse lowOrNull, Held held) {
+        return lowOrNull == null
+                || Bill.shortfall(lowOrNull, held.body(), held.transaction.size(), 0)
+                        .isEmpty();
     }
 
     private List<Dropped> keepOnly(String reason, boolean forGood, Predicate<Held> fits) {

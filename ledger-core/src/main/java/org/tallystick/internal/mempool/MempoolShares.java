@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.codec.EncodedTransaction;
@@ -50,7 +52,6 @@ final class MempoolShares {
     private static final class Sender {
         final Share share;
         final Holdings held;
-        boolean limited; // it had a quota of its own when it last sent
         List<EncodedTransaction> collected; // only during candidates()
 
         Sender(Share share) {
@@ -145,10 +146,17 @@ final class MempoolShares {
                     Reason.POOL_FULL,
                     "the node holds " + held.count() + " transactions" + whose() + " already; retry later");
         }
-        int max = payer.isReserved() ? Math.min(maxPerSender, RESERVED.count() / 2) : maxPerSender;
+        int max = maxPerSender(payer);
         return ofSender.count() < max
                 ? Optional.empty()
                 : reject(Reason.SENDER_LIMIT, "the node holds " + max + " transactions of this sender already");
+    }
+
+    private int maxPerSender(Payer payer) {
+        if (payer.purpose() == Payer.Purpose.OBJECTION) {
+            return 1; // the first ends the exemption
+        }
+        return payer.isReserved() ? Math.min(maxPerSender, RESERVED.count() / 2) : maxPerSender;
     }
 
     private String whose() {
@@ -199,12 +207,10 @@ final class MempoolShares {
     }
 
     /** Counts a transaction, as not ready. */
-    Held add(EncodedTransaction transaction, Bill bill, long since) {
-        Payer payer = bill.payer();
+    Held add(EncodedTransaction transaction, Payer payer, long since) {
         Share share = shares.computeIfAbsent(payer, this::newShare);
         Sender sender =
                 share.senders().computeIfAbsent(transaction.transaction().body().sender(), none -> new Sender(share));
-        sender.limited = bill.quotas().size() > 1;
         sender.held.hold(1, transaction.size());
         if (!payer.isReserved()) {
             if (latest != null && !latest.equals(payer)) {
@@ -258,33 +264,33 @@ final class MempoolShares {
         return (int) ahead;
     }
 
-    /** By payer and sender, the bills that may no longer cover all that is held. Reads one for each limited sender. */
-    Map<Payer, Map<AccountId, Bill>> runningShort(Bills bills) {
-        Map<Payer, Map<AccountId, Bill>> found = new HashMap<>();
+    /**
+     * The quotas that may no longer cover a transaction which is held, by their owner.
+     *
+     * @param charged the accounts that were charged lately. Only their own quotas are read, as a payer can have any number
+     *     of accounts waiting
+     */
+    Map<Payer, QuotaUse> runningShort(Bills bills, Set<AccountId> charged) {
+        Map<Payer, QuotaUse> found = new HashMap<>();
         for (Share share : shares.values()) {
-            Bill common = null; // serves all senders without a quota of their own
-            for (Map.Entry<AccountId, Sender> sender : share.senders().entrySet()) {
-                Bill bill = common;
-                if (bill == null || sender.getValue().limited) {
-                    bill = bills.of(share.payer(), sender.getKey());
-                    common = bill.quotas().size() > 1 ? common : bill;
-                }
-                if (!covers(bill, sender.getValue().held)) {
-                    found.computeIfAbsent(share.payer(), none -> new HashMap<>())
-                            .put(sender.getKey(), bill);
+            Set<AccountId> senders = new HashSet<>(charged);
+            senders.retainAll(share.senders().keySet());
+            senders.add(share.senders().keySet().iterator().next()); // any gives the payer's own quota
+            for (AccountId sender : senders) {
+                for (QuotaUse use : bills.of(share.payer(), sender).quotas()) {
+                    boolean ofShare = use.payer().equals(share.payer());
+                    Holdings held = ofShare ? share.held() : share.senders().get(sender).held;
+                    if ((ofShare || charged.contains(sender)) && !covers(use, held)) {
+                        found.put(use.payer(), use);
+                    }
                 }
             }
         }
         return found;
     }
 
-    private static boolean covers(Bill bill, Holdings held) {
-        for (QuotaUse use : bill.quotas()) {
-            if (use.bytesLeft() < held.bytes() + Bill.OVERHEAD || use.stateLeft() < Bill.LANE_BYTES) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean covers(QuotaUse use, Holdings held) {
+        return use.bytesLeft() >= held.bytes() + Bill.OVERHEAD && use.stateLeft() >= Bill.LANE_BYTES;
     }
 
     /** See {@link Mempool#candidates}. The order depends on that of the lanes alone. */

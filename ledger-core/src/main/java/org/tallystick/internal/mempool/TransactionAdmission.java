@@ -352,8 +352,8 @@ public final class TransactionAdmission {
     }
 
     /** Drops what the quotas no longer cover after a final block. On the ledger thread. */
-    public void dropOverQuota() {
-        mempool.dropOverQuota(chain.head(), clock.now()).forEach(submissions::drop);
+    public void dropOverQuota(List<EncodedTransaction> included) {
+        mempool.dropOverQuota(included, chain.head(), clock.now()).forEach(submissions::drop);
     }
 
     /** Reports the number of pending transactions to the engine, once for all that arrive before it reads. */

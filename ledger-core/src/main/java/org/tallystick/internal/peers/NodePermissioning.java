@@ -65,7 +65,7 @@ public final class NodePermissioning {
                 .flatMap(block -> block.changes().keySet().stream())
                 .anyMatch(key -> key.key().space().equals(GovernanceContract.ID.name())
                         || (key.key().space().equals(MembersContract.ID.name())
-                                && !QuotaState.isBudget(key.key().key())));
+                                && !QuotaState.isUsage(key.key().key())));
         if (touched) {
             refresh();
         }

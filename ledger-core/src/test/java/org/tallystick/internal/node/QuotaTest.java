@@ -16,19 +16,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Metrics;
+import org.tallystick.api.Preview;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.members.QuotaRecords;
@@ -92,7 +97,7 @@ class QuotaTest {
         assertThat(verdicts)
                 .containsExactly("Failed", "Failed", "Failed", "Failed", "QUOTA_EXCEEDED", "QUOTA_EXCEEDED");
         assertThat(call(BREDA, new Shelf.Put(1, bytes(10_000)))).isEqualTo("OK");
-        assertThat(network.quotas(ASSEN).get(0).bytesUsed()).isBetween(40_000L, 50_000L);
+        assertThat(network.quotas(ASSEN).get(0).bytesUsed()).isBetween(40_000L, 55_000L);
     }
 
     @Test
@@ -284,6 +289,41 @@ class QuotaTest {
                 .containsExactlyInAnyOrder("Final", "Indeterminate", "Indeterminate", "Indeterminate", "Indeterminate");
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> network.ledger.operations().metrics().pending() == 0);
+    }
+
+    @Test
+    void pendingCallsOfAnAccountLeaveWhenItsGatekeeperLimitsIt() {
+        network.pause();
+        CompletableFuture<SubmitResult> rogue = network.submit(ASSEN, 0, 0, new Shelf.Take(1));
+        CompletableFuture<SubmitResult> limit =
+                network.submit(ASSEN_OFFICER, 0, 0, new SetAccountQuota("assen", Optional.of(id(ASSEN)), quota(0, 0)));
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> network.ledger.operations().metrics().pending() == 3);
+        network.resume();
+
+        assertThat(verdict(limit.join())).isEqualTo("OK");
+        assertThat(rogue.join()).isInstanceOf(SubmitResult.Indeterminate.class);
+    }
+
+    @Test
+    void aFloodDoesNotChangeWhatAProposalToLimitItWouldDo() {
+        LedgerGovernance governance = network.ledger.governance();
+        Proposal proposal = governance.proposal(new SetQuota("assen", quota(1_000, 2_000)));
+        Preview seen = governance.preview(proposal, Locale.ENGLISH).join();
+        assertThat(seen.toString()).contains("assen", "1000", "2000");
+
+        call(ASSEN, new Shelf.Put(1, bytes(100)));
+        assertThat(governance.preview(proposal, Locale.ENGLISH).join().since(seen))
+                .isEmpty();
+    }
+
+    @Test
+    void bytesThatOnlyBeginLikeAReservedCallAreRejected() {
+        Bytes garbage = Bytes.utf8("Stop\0 and then nothing that can be read");
+        assertThat(verdict(network.as(ASSEN_OFFICER)
+                        .call(AccessContract.ID, garbage)
+                        .join()))
+                .isEqualTo("BAD_CALL");
     }
 
     @Test

@@ -1,0 +1,179 @@
+package org.tallystick.consensus.bft.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.Rejection.Reason;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.SetQuota;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
+import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.sim.ScenarioText;
+import org.tallystick.testkit.sim.SimCaller;
+import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimContracts;
+import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.sim.SimFlood;
+import org.tallystick.testkit.sim.SimGovernors;
+
+/** One of four organisations floods all nodes of a closed network. Times are simulated, so they hold on any machine. */
+class HostileMemberTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final int HOSTILE = 100;
+    private static final int HOSTILE_ACCOUNTS = 16;
+    private static final int HONEST = 200;
+    private static final int STOPPER = 300;
+
+    private final SimCluster cluster = new SimCluster(
+            new SimCluster.Shape(4, 0, 0, List.of(), Scenario.parameters(1_000, 4_000, 40), "bft"),
+            SimCrypto.MOCK,
+            SimRuns.nodes(),
+            5,
+            1);
+    private final SimCaller caller = new SimCaller(cluster);
+    private final SimFlood hostile = new SimFlood(cluster, HOSTILE, HOSTILE_ACCOUNTS);
+    private final List<SimFlood> honest = new ArrayList<>();
+
+    private static AccountId id(Signer key) {
+        return AccountCodec.idOf(key.publicKey());
+    }
+
+    private static Signer account(int number) {
+        return SimCrypto.MOCK.account(number);
+    }
+
+    @BeforeEach
+    void admit() {
+        for (int from = 0; from < 4; from++) {
+            for (int to = 0; to < 4; to++) {
+                ScenarioText.profile("uniform:20000000+1000000")
+                        .apply(cluster.network().link(from, to), from, to);
+            }
+        }
+        cluster.network().linksChanged(false);
+        cluster.startAll();
+        cluster.run(SECOND);
+        List<Call<?>> calls = new ArrayList<>();
+        for (int i = 0; i < HOSTILE_ACCOUNTS; i++) {
+            calls.add(new MembersContract.AdmitAccount("v0", id(account(HOSTILE + i))));
+        }
+        for (int member = 1; member < 4; member++) {
+            calls.add(new MembersContract.AdmitAccount("v" + member, id(account(HONEST + member))));
+            honest.add(new SimFlood(cluster, HONEST + member, 1).at(member));
+        }
+        calls.add(new MembersContract.AdmitAccount("v0", id(account(STOPPER))));
+        calls.add(new AccessContract.Grant(
+                new AccessContract.Holder(AccessContract.STOPPER, id(account(STOPPER)), "v0"),
+                AccessContract.Terms.UNLIMITED));
+        decide(calls.toArray(Call<?>[]::new));
+    }
+
+    @AfterEach
+    void nothingBroke() {
+        assertThat(cluster.checks().violations()).isEmpty();
+    }
+
+    private void decide(Call<?>... calls) {
+        Proposal proposal = Proposal.of(
+                0,
+                caller.now().plusSeconds(3_600),
+                Stream.of(calls).map(SimContracts::encode).toList());
+        Signer proposer = SimGovernors.signer(SimCrypto.MOCK, 0);
+        Hash id = caller.call(proposer, new GovernanceContract.Propose(proposal))
+                .get(0)
+                .transactionId();
+        for (int governor = 1; governor <= 2; governor++) {
+            caller.call(
+                    SimGovernors.signer(SimCrypto.MOCK, governor), new GovernanceContract.Approve(id(proposer), id));
+        }
+    }
+
+    private Metrics metrics() {
+        return cluster.machine(1).ledger().operations().metrics();
+    }
+
+    @Test
+    void honestCallsKeepTheirRateAndTheirSpeedDuringAFlood() {
+        honest.forEach(member -> member.begin(30, SECOND));
+        cluster.run(2 * SECOND);
+        long undisturbed = honest.get(0).quantile(0.5);
+
+        hostile.begin(2_000, 3 * SECOND); // twice what the blocks can hold
+        cluster.run(SECOND);
+        honest.forEach(member -> member.begin(30, SECOND));
+        cluster.run(2 * SECOND);
+
+        assertThat(hostile.rejected()).containsOnlyKeys(Reason.BUSY);
+        for (SimFlood member : honest) {
+            assertThat(member.finals()).isEqualTo(member.wanted());
+            assertThat(member.quantile(0.5) * 8 / 10).isLessThan(undisturbed);
+        }
+    }
+
+    @Test
+    void aDecisionToLimitTheFlooderIsFinalWithinTwoSecondsAndEndsTheFlood() {
+        hostile.begin(1_500, 3 * SECOND);
+        cluster.run(SECOND);
+
+        long began = cluster.scheduler().now();
+        decide(new SetQuota("v0", Optional.of(new Quota(0, 0))));
+        assertThat(cluster.scheduler().now() - began).isLessThan(2 * SECOND);
+
+        cluster.run(3 * SECOND);
+        assertThat(hostile.rejected()).containsKey(Reason.QUOTA_EXCEEDED);
+        assertThat(cluster.machines()).allSatisfy(machine -> {
+            assertThat(machine.ledger().operations().metrics().pending()).isZero();
+            assertThat(machine.ledger().health().isRunning()).isTrue();
+        });
+    }
+
+    @Test
+    void aStopOfTheFloodersOwnOfficerIsFinalWithinTwoSeconds() {
+        hostile.begin(2_000, 2 * SECOND);
+        cluster.run(SECOND);
+
+        long began = cluster.scheduler().now();
+        Receipt stop = caller.call(
+                        account(STOPPER),
+                        new AccessContract.Stop(
+                                new AccessContract.Veto("token", "v0"),
+                                new AccessContract.Halt(
+                                        "", "flood", caller.now().plus(1, ChronoUnit.HOURS))))
+                .get(0);
+
+        assertThat(stop.succeeded()).isTrue();
+        assertThat(stop.index()).isZero();
+        assertThat(cluster.scheduler().now() - began).isLessThan(2 * SECOND);
+    }
+
+    /** Calls that come one by one cost the most, as each has a block of its own. */
+    @Test
+    void theStoreGrowsByNoMoreThanTheQuota() {
+        long quota = 100_000;
+        decide(new SetQuota("v0", Optional.of(new Quota(quota, 1 << 20))));
+        long before = metrics().storeBytes();
+
+        hostile.begin(5, 20 * SECOND);
+        cluster.run(21 * SECOND);
+
+        assertThat(hostile.rejected()).containsOnlyKeys(Reason.QUOTA_EXCEEDED);
+        assertThat(metrics().storeBytes() - before).isBetween(quota / 10, quota);
+    }
+}
