@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Ledger;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
@@ -43,6 +45,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
@@ -52,7 +55,9 @@ import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
+import org.tallystick.model.TransactionSignature;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
@@ -323,6 +328,66 @@ class PageIT extends InBrowser {
                                 .verify(receipt)))
                 .isPresent();
         see(as(FOUNDATION), "Erasure order 1 was given by a majority");
+    }
+
+    @Test
+    void aProofOverARecoveryNeedsItsIdAndADelayedDecisionCanBeCalledOff() throws Exception {
+        Town.call(ledger, Town.grant(1, 1, "before"));
+        Governance seats = ledger.config().governance().orElseThrow();
+        RecoveryStatement statement = new RecoveryStatement(
+                ledger.head().height(),
+                ledger.head().hash(),
+                ledger.head().timestamp().toEpochMilli() + 1,
+                ledger.config()
+                        .next(ledger.config().validators().validators())
+                        .with(new Governance(seats.governors(), 1, 2, 3_600_000)));
+        List<TransactionSignature> signatures = Stream.of(12, 13)
+                .map(seed -> RecoveryCertificate.sign(statement, ledger.chainId(), Town.key(seed)))
+                .toList();
+        ledger.governance()
+                .recover(RecoveryCertificate.of(statement, signatures))
+                .join()
+                .resultOrThrow();
+        Hash id = Town.call(
+                        ledger,
+                        new GovernanceContract.Propose(ledger.governance().proposal(new Change.SetDelay(0))))
+                .transactionId();
+
+        Page dutch = signIn(visitor("nl", 360), FOUNDATION);
+        go(dutch, "transactions/" + id);
+        press(dutch, "Controleer dit zelf");
+        see(dutch, "Niet bewezen");
+        inspect(dutch, "nl-360-recovery");
+        go(dutch, "governance");
+        inspect(dutch, "nl-360-delay");
+
+        Page page = as(FOUNDATION);
+        go(page, "transactions/" + id);
+        press(page, "Check this yourself");
+        page.getByLabel("Id of the recovery").fill(Hash.ZERO.toHex());
+        press(page, "Accept the recovery");
+        see(page, "This recovery has another id");
+        inspect(page, "en-1280-recovery");
+        page.getByLabel("Id of the recovery")
+                .fill(statement.id(ledger.chainId()).toHex());
+        press(page, "Accept the recovery");
+        see(page, "Accepted in this browser");
+        press(page, "Check this yourself");
+        see(page, "Checked in your browser");
+        see(page, "recovered the ledger");
+
+        go(page, "governance");
+        see(page, "It can be called off until");
+        press(page, "Oppose");
+        see(page, "Opposed by");
+        assertThat(ledger.governance()
+                        .status()
+                        .join()
+                        .orElseThrow()
+                        .open()
+                        .get(0)
+                        .runsFrom())
+                .isEmpty();
     }
 
     @Test

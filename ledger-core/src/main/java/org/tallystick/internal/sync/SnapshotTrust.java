@@ -33,6 +33,8 @@ record SnapshotTrust(ChainSynchronizer.Tools tools) {
         Optional<Checkpoint> checkpoint = checkpointAhead();
         if (checkpoint.isEmpty()) {
             return hasConsent(offer);
+        } else if (offer.attested().equals(checkpoint.get().block())) {
+            return true; // also the last block of an epoch, which the checkpoint's validators have not signed
         }
         List<Hash> recoveries =
                 offer.recoveries().stream().map(RecoveryNotice::id).toList();

@@ -23,6 +23,7 @@ import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.TransactionSignature;
@@ -93,6 +94,15 @@ final class RecoverCommand implements Remote {
         @CommandLine.Mixin
         private Signatures given;
 
+        private static String describe(Governance governance) {
+            return "\nGovernors: "
+                    + governance.governors().stream()
+                            .map(Governor::name)
+                            .sorted()
+                            .collect(Collectors.joining(", "))
+                    + "; a decision needs " + governance.threshold() + ".";
+        }
+
         @Override
         public Reply run(Tallystick program) throws Exception {
             RecoveryStatement statement = given.read().statement();
@@ -112,7 +122,12 @@ final class RecoverCommand implements Remote {
                             + "\nIt goes on after block " + statement.height() + " " + statement.block() + " with:"
                             + next.stream()
                                     .map(one -> "\n" + one.name() + " " + one.key())
-                                    .collect(Collectors.joining()),
+                                    .collect(Collectors.joining())
+                            + statement
+                                    .config()
+                                    .governance()
+                                    .map(Cosign::describe)
+                                    .orElse(""),
                     "id",
                     id,
                     "height",

@@ -53,6 +53,10 @@ class FourOrganisationsIT extends Terminal {
         decide("replace d e/card.json");
         until("a", "status", "e online");
         add("e", 50);
+        decide("replace-governor d e/card.json");
+        until("a", "status", "epoch 2");
+        decide("delay 1s"); // from now on the nodes carry decisions out by themselves
+        until("a", "status", "epoch 3");
 
         stop("e");
         Files.move(directory.resolve("e/store"), directory.resolve("lost"));
@@ -61,7 +65,7 @@ class FourOrganisationsIT extends Terminal {
         start("e");
         until("e", "query counter Total", "50");
         decide("epoch");
-        until("e", "status", "epoch 2");
+        until("e", "status", "epoch 4");
         stop("c");
         add("b", 70); // which needs the vote of the restored node
         until("a", "query counter Total", "70");
@@ -70,16 +74,20 @@ class FourOrganisationsIT extends Terminal {
         until("a", "status", "Too few validators");
         until("b", "status", "Too few validators");
         assertThat(type("a", "call counter Add times=1").exit()).isEqualTo(Exit.NOT_READY);
-        ok("a", "recover signatures a b --key a/recovery.p12");
+        ok("a", "recover signatures a b --without-governor e --key a/recovery.p12");
+        assertThat(type("d", "cosign signatures a b --key d/recovery.p12").exit())
+                .isEqualTo(Exit.KEYS);
         assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
                 .isEqualTo(Exit.REJECTED);
-        ok("c", "cosign signatures a b --key c/recovery.p12");
-        String applied = ok("b", "recover signatures b a --key b/recovery.p12").strip();
+        assertThat(ok("c", "cosign signatures a b --key c/recovery.p12")).contains("Governors: a, b, c;");
+        String applied = ok("b", "recover signatures b a --without-governor e --key b/recovery.p12")
+                .strip();
         String recovery = applied.substring(applied.lastIndexOf(' ') + 1);
         until("a", "status", "A peer offers the recovery " + recovery);
         ok("a", "accept " + recovery);
         until("a", "status", "Calls become final");
         add("a", 90);
+        assertThat(ok("a", "checkpoint trusted")).contains("and epoch 5");
         assertThat(ok("a", "repair")).contains("Damaged: 0");
     }
 }
