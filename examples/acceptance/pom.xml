@@ -83,6 +83,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>vue</artifactId>
+      <version>3.5.13</version>
+      <scope>test</scope>
+      <!-- Only its script is used. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>
       <version>4.10.2</version>
@@ -112,6 +125,28 @@
             <configuration>
               <artifact>org.openapitools:openapi-generator-cli:7.27.0</artifact>
               <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <id>copy-annotations-of-generated-java</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>jakarta.annotation:jakarta.annotation-api:2.1.1</artifact>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Generated code needs TypeScript 4.9 or later; Debian 12 has 4.8. -->
+            <id>unpack-typescript</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifact>org.webjars.npm:typescript:5.6.3</artifact>
             </configuration>
           </execution>
         </executions>

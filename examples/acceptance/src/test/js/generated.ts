@@ -1,12 +1,60 @@
-// Uses only what the generator made of the OpenAPI document, and Node's own cryptography.
-import { createHash, generateKeyPairSync, sign } from 'node:crypto';
-import { DefaultApi } from './api/index';
+// Uses only what the generator made of the OpenAPI document, and Web Crypto.
+// GeneratedClientsIT checks its types and runs it.
+import { ApiClientRecord, ApiKindChoice, ApiPayRecord, ApiResponseRecord, DefaultApi, Prepared } from './api/index';
 
 const api = new DefaultApi();
-const { publicKey, privateKey } = generateKeyPairSync('ed25519');
-const key = publicKey.export({ type: 'spki', format: 'der' }).subarray(-32);
-const sender = createHash('sha256').update('tallystick/acct \x01').update(key).digest('hex');
-const { body, message } = await api.prepareTokenIssue({ tokenIssueDraft: { sender, call: { symbol: 'EUR', to: sender, amount: '9007199254740993' } } });
-const signature = sign(null, Buffer.from(message, 'hex'), privateKey).toString('hex');
-const { status, receipt } = await api.submit({ submission: { body, signatures: [`ed25519:${key.toString('hex')}:${signature}`] } });
-console.log(status, (await api.queryTokenBalanceOf({ tokenBalanceOf: { asset: receipt.result, account: sender } })).value);
+const toHex = (bytes: ArrayBuffer) =>
+  Array.from(new Uint8Array(bytes), byte => byte.toString(16).padStart(2, '0')).join('');
+const fromHex = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], pair => parseInt(pair, 16));
+
+function expectSame(sent: unknown, received: unknown) {
+  const [before, after] = [JSON.stringify(sent), JSON.stringify(received)];
+  if (before !== after) throw new Error(`sent ${before}, received ${after}`);
+}
+
+async function submitAndRead() {
+  const pair = await crypto.subtle.generateKey('Ed25519', false, ['sign']) as CryptoKeyPair;
+  const key = toHex(await crypto.subtle.exportKey('raw', pair.publicKey));
+  const tag = toHex(new TextEncoder().encode('tallystick/acct \x01'));
+  const sender = toHex(await crypto.subtle.digest('SHA-256', fromHex(tag + key)));
+  const submit = async ({ body, message }: Prepared) => {
+    const signature = toHex(await crypto.subtle.sign('Ed25519', pair.privateKey, fromHex(message)));
+    return api.submit({ submission: { body, signatures: [`ed25519:${key}:${signature}`] } });
+  };
+
+  const issue = { symbol: 'EUR', to: sender, amount: '9007199254740993' };
+  const { status, receipt } = await submit(await api.prepareTokenIssue({ tokenIssueDraft: { sender, call: issue } }));
+  const balance = await api.queryTokenBalanceOf({ tokenBalanceOfRecord: { asset: receipt?.result, account: sender } });
+  console.log(status, balance.value);
+
+  const add = { number: '7', type: 'book' };
+  const added = await submit(await api.prepareApiAdd({ apiAddDraft: { sender, call: add } }));
+  expectSame(add, added.receipt?.call.value);
+}
+
+async function echo() {
+  const response: ApiResponseRecord = {
+    type: 'FOO_BAR',
+    kinds: Object.values(ApiKindChoice),
+    gaps: [1, null],
+    circles: [{ size: 1 }],
+    grid: [[{ size: 2 }]],
+  };
+  expectSame(11, new Set(response.kinds).size);
+  expectSame(response, (await api.queryApiResponse({ apiResponseRecord: response })).value);
+
+  const pay: ApiPayRecord = {
+    shapes: [{ type: 'Square', size: 1 }, { type: 'Dot' }],
+    shape: { type: 'Circle', size: 2 },
+    payment: { _type: 'Card', type: 'debit' },
+  };
+  expectSame(pay, (await api.queryApiPay({ apiPayRecord: pay })).value);
+  expectSame({ url: 1, uRL: 2 }, (await api.queryApiUrl2({ body: { url: 1, uRL: 2 } })).value);
+  expectSame(true, (await api.queryCarPark2Fee({ carPark2FeeRecord: { paid: true } })).value);
+  expectSame(5, (await api.queryCarPark2Fee2({ carPark2Fee2Record: { cents: 5 } })).value);
+}
+
+// Keywords are fields like any other.
+export const keywords = (client: ApiClientRecord): number => client._function + client._delete + client.then;
+
+submitAndRead().then(echo).then(() => console.log('all values came back'));

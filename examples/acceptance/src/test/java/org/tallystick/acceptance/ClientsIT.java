@@ -27,7 +27,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 
-/** Programs that users point at a gateway: Node, Prometheus, a generator of clients, a shell. */
+/** Programs that users point at a gateway: Node, Prometheus, a shell. */
 class ClientsIT {
     private final HttpGateway gateway =
             HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(100, 10_000, Duration.ofSeconds(20)));
@@ -121,35 +121,6 @@ class ClientsIT {
             assertThat(Programs.run(new ProcessBuilder("promtool", "check", "metrics")
                             .redirectInput(fetch("/metrics", "metrics"))))
                     .isEmpty();
-        }
-    }
-
-    @Test
-    void theOpenApiDocumentIsValidAndAClientGeneratedFromItSubmitsAndReads() throws Exception {
-        gateway.publicScope("");
-        try (Ledger ledger = open()) {
-            fetch("/v1/openapi.json", "api.json");
-            String generator = Path.of("target/dependency/openapi-generator-cli.jar")
-                    .toAbsolutePath()
-                    .toString();
-            // The generator validates the document first, and fails on an error.
-            run(
-                    "java",
-                    "-XX:TieredStopAtLevel=1",
-                    "-jar",
-                    generator,
-                    "generate",
-                    "-i",
-                    "api.json",
-                    "-g",
-                    "typescript-fetch",
-                    "-o",
-                    "api",
-                    "--global-property",
-                    "apiDocs=false,modelDocs=false");
-            Files.copy(Path.of("src/test/js/generated.ts"), directory.resolve("generated.ts"));
-            run("esbuild", "--bundle", "--platform=node", "--format=esm", "--outfile=generated.mjs", "generated.ts");
-            assertThat(run("node", "generated.mjs")).contains("SUCCEEDED 9007199254740993");
         }
     }
 

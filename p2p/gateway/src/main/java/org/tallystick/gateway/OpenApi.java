@@ -8,13 +8,16 @@ import java.lang.reflect.Type;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.gateway.Documents.Draft;
 import org.tallystick.gateway.Documents.Prepared;
@@ -26,9 +29,16 @@ import org.tallystick.gateway.Documents.Submission;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
+import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
 
-/** Makes an OpenAPI 3.1 document from the routes, the records of {@link Documents} and the contracts' schemas. Used once. */
+/**
+ * Makes an OpenAPI 3.1 document from the routes, the records of {@link Documents} and the contracts' schemas. Used once.
+ *
+ * <p>Generated clients must compile whatever a contract's author has named things. So the name of each type of a contract ends in a
+ * word that says its kind, such as {@code Record}, which keeps it apart from the types of languages and generators; and
+ * {@link GeneratedNames} keeps it apart from the others here.
+ */
 final class OpenApi {
     private static final String JSON = "application/json";
     private static final Map<String, String> HELP = Map.of(
@@ -47,17 +57,21 @@ final class OpenApi {
 
     private final Map<String, Object> schemas = new TreeMap<>();
     private final Map<String, Map<String, Object>> paths = new TreeMap<>();
+    private final GeneratedNames typeNames = GeneratedNames.ofTypes();
+    private final GeneratedNames operationNames = GeneratedNames.ofOperations();
+    private final Map<TypeKey, Map<String, Object>> references = new HashMap<>();
+
+    /** A type of a contract, and the kind of schema that it is described as. */
+    private record TypeKey(String contract, FieldType type, String kind) {}
 
     Map<String, Object> describe(List<Route> routes, Ledger ledger, URI address) {
         schema(RowDocument.class); // of the streams
         for (Route route : routes) {
-            if (route.path().contains("{name}")) {
-                ledger.state().schemas().values().forEach(decoder -> expand(route, decoder.schema()));
-            } else {
+            if (!isOfContracts(route)) {
                 add(
                         route,
                         String.join("/", route.path()),
-                        route.id(),
+                        operationNames.take(route.id(), ""),
                         route.method().equals("POST") ? schema(Submission.class) : null,
                         route.answer() instanceof Class<?> type
                                 ? content(JSON, schema(type))
@@ -67,6 +81,10 @@ final class OpenApi {
                                                 ? object("type", "string", "format", "binary")
                                                 : schema(String.class)));
             }
+        }
+        schemas.keySet().forEach(typeNames::tryToTake); // the gateway's own names never get a number
+        for (SchemaDecoder contract : ledger.state().schemas().values()) {
+            routes.stream().filter(OpenApi::isOfContracts).forEach(route -> expand(route, contract.schema()));
         }
         Object statement = object("type", "http", "scheme", "bearer", "bearerFormat", "ACCOUNT.UNTIL.KEY.SIGNATURE");
         return object(
@@ -82,48 +100,52 @@ final class OpenApi {
                 object("schemas", schemas, "securitySchemes", object("statement", statement)));
     }
 
+    private static boolean isOfContracts(Route route) {
+        return route.path().contains("{name}");
+    }
+
     /** A path of its own for each call, query, table and event, so that generated clients have their types. */
     private void expand(Route route, ContractSchema contract) {
-        String prefix = upper(contract.contract().name());
-        String path = String.join("/", route.path())
-                .replace("{contract}", contract.contract().name())
-                .replace("{name}", "");
+        String owner = contract.contract().name();
+        String path =
+                String.join("/", route.path()).replace("{contract}", owner).replace("{name}", "");
         if (route.id().equals("list")) {
             Map<String, Map<String, Object>> lists = new TreeMap<>();
             contract.tables()
                     .forEach(table -> lists.put(
                             table.name(),
-                            object("key", value(prefix, table.key()), "value", value(prefix, table.value()))));
-            contract.events().forEach(event -> lists.put(event.name(), object("value", value(prefix, event))));
+                            object("key", value(owner, table.key()), "value", value(owner, table.value()))));
+            contract.events().forEach(event -> lists.put(event.name(), object("value", value(owner, event))));
             lists.forEach((name, typed) -> {
-                String list = prefix + (typed.containsKey("key") ? upper(name) : name + "Events");
-                Object rows = object("type", "array", "items", record(list + "_Row", RowDocument.class, typed));
+                String list = stem(owner, typed.containsKey("key") ? name : name + "Events");
+                Object rows =
+                        object("type", "array", "items", record(typeNames.take(list, "Row"), RowDocument.class, typed));
                 add(
                         route,
                         path + name,
-                        "list" + list,
+                        operationNames.take("list" + list, ""),
                         null,
-                        content(JSON, record(list + "_Page", RowList.class, object("rows", rows))));
+                        content(JSON, record(typeNames.take(list, "Page"), RowList.class, object("rows", rows))));
             });
             return;
         }
         boolean calls = route.id().equals("prepare");
         for (ContractSchema.Operation operation : calls ? contract.calls() : contract.queries()) {
-            String name = prefix + operation.type().name();
-            Object request = value(prefix, operation.type());
+            String name = stem(owner, operation.type().name());
+            Object request = value(owner, operation.type());
             add(
                     route,
                     path + operation.type().name(),
-                    route.id() + name,
-                    calls ? record(name + "_Draft", Draft.class, object("call", request)) : request,
+                    operationNames.take(route.id() + name, ""),
+                    calls ? record(typeNames.take(name, "Draft"), Draft.class, object("call", request)) : request,
                     content(
                             JSON,
                             calls
                                     ? schema(Prepared.class)
                                     : record(
-                                            name + "_Answer",
+                                            typeNames.take(name, "Answer"),
                                             QueryAnswer.class,
-                                            object("value", value(prefix, operation.answer())))));
+                                            object("value", value(owner, operation.answer())))));
         }
     }
 
@@ -203,30 +225,20 @@ final class OpenApi {
                 required.add(one.getName());
             }
         }
-        return define(name, properties, required);
+        return define(name, objectSchema(properties, required));
     }
 
-    private Map<String, Object> value(String prefix, FieldType type) {
+    private Map<String, Object> value(String owner, FieldType type) {
         if (type instanceof RecordType record) {
-            Map<String, Object> properties =
-                    object(ValueJson.TYPE, object("type", "string", "enum", List.of(record.name())));
-            record.fields().forEach(field -> properties.put(field.name(), value(prefix, field.type())));
-            return define(
-                    prefix + "." + record.name().replaceAll("\\W", "_"),
-                    properties,
-                    record.fields().stream()
-                            .filter(field -> !(field.type() instanceof FieldType.Maybe))
-                            .map(RecordType.Field::name)
-                            .toList());
+            return GeneratedNames.canBeFields(members(record, false))
+                    ? named(new TypeKey(owner, record, "Record"), record.name(), () -> fields(owner, record, false))
+                    : untyped(List.of(record), false);
         } else if (type instanceof FieldType.Variant variant) {
-            List<Map<String, Object>> options = variant.options().stream()
-                    .map(option -> value(prefix, option))
-                    .toList();
-            return options.size() == 1 ? options.get(0) : object("oneOf", options);
+            return variant(owner, variant);
         } else if (type instanceof FieldType.Maybe maybe) {
-            return value(prefix, maybe.of());
+            return value(owner, maybe.of());
         } else if (type instanceof FieldType.Sequence list) {
-            Object item = value(prefix, list.of());
+            Object item = value(owner, list.of());
             return object(
                     "type",
                     "array",
@@ -237,11 +249,81 @@ final class OpenApi {
                             ? object("oneOf", List.of(item, object("type", "null")))
                             : item);
         } else if (type instanceof FieldType.Choice choice) {
-            return object("type", "string", "enum", choice.values());
+            return named(new TypeKey(owner, choice, "Choice"), choice.name(), () -> choice(choice));
         } else if (type instanceof FieldType.Text text) {
             return object("type", "string", "maxLength", text.maxBytes());
         }
         return type instanceof FieldType.Basic basic ? basic(basic) : text("[0-9a-f]*");
+    }
+
+    /** One of several records. With only one, {@code _type} need not be sent, so it is not among the fields. */
+    private Map<String, Object> variant(String owner, FieldType.Variant variant) {
+        List<RecordType> options = variant.options();
+        if (options.size() == 1) {
+            return value(owner, options.get(0));
+        } else if (options.isEmpty()
+                || !options.stream().allMatch(option -> GeneratedNames.canBeFields(members(option, true)))) {
+            return untyped(options, true);
+        }
+        List<Map<String, Object>> described = options.stream()
+                .map(option ->
+                        named(new TypeKey(owner, option, "Option"), option.name(), () -> fields(owner, option, true)))
+                .toList();
+        String name = options.get(0).name() + "Or" + options.get(1).name();
+        return named(new TypeKey(owner, variant, "Variant"), name, () -> object("oneOf", described));
+    }
+
+    private static List<String> members(RecordType record, boolean tagged) {
+        Stream<String> fields = record.fields().stream().map(RecordType.Field::name);
+        return Stream.concat(tagged ? Stream.of(ValueJson.TYPE) : Stream.empty(), fields)
+                .toList();
+    }
+
+    private Map<String, Object> fields(String owner, RecordType record, boolean tagged) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        List<String> required = new ArrayList<>();
+        if (tagged) {
+            properties.put(ValueJson.TYPE, object("type", "string", "enum", List.of(record.name())));
+            required.add(ValueJson.TYPE);
+        }
+        for (RecordType.Field field : record.fields()) {
+            properties.put(field.name(), value(owner, field.type()));
+            if (!(field.type() instanceof FieldType.Maybe)) {
+                required.add(field.name());
+            }
+        }
+        return objectSchema(properties, required);
+    }
+
+    /** For records whose members would clash in a generated class: clients pass a map or plain object instead. */
+    private static Map<String, Object> untyped(List<RecordType> records, boolean tagged) {
+        List<String> forms = records.stream()
+                .map(record -> record.name() + " with " + String.join(", ", members(record, tagged)))
+                .toList();
+        return object("type", "object", "description", "A plain object: " + String.join("; or ", forms));
+    }
+
+    private static Map<String, Object> choice(FieldType.Choice choice) {
+        GeneratedNames constants = GeneratedNames.ofTypes();
+        List<String> plain = choice.values().stream()
+                .map(value -> value.toUpperCase(Locale.ROOT))
+                .toList();
+        List<String> distinct =
+                plain.stream().map(name -> constants.take(name, "")).toList();
+        return object(
+                "type", "string", "enum", choice.values(), "x-enum-varnames", distinct.equals(plain) ? null : distinct);
+    }
+
+    /** A reference to the schema of a contract's type, which is defined at its first use. */
+    private Map<String, Object> named(TypeKey key, String name, Supplier<Map<String, Object>> schema) {
+        if (!references.containsKey(key)) {
+            references.put(key, define(typeNames.take(stem(key.contract(), name), key.kind()), schema.get()));
+        }
+        return references.get(key);
+    }
+
+    private static String stem(String contract, String name) {
+        return GeneratedNames.joined(contract + " " + name);
     }
 
     private static Map<String, Object> basic(FieldType.Basic type) {
@@ -259,10 +341,12 @@ final class OpenApi {
         };
     }
 
-    private Map<String, Object> define(String name, Map<String, Object> properties, List<String> required) {
-        schemas.put(
-                name,
-                object("type", "object", "properties", properties, "required", required.isEmpty() ? null : required));
+    private static Map<String, Object> objectSchema(Map<String, Object> properties, List<String> required) {
+        return object("type", "object", "properties", properties, "required", required.isEmpty() ? null : required);
+    }
+
+    private Map<String, Object> define(String name, Map<String, Object> schema) {
+        schemas.put(name, schema);
         return object("$ref", "#/components/schemas/" + name);
     }
 
@@ -272,9 +356,5 @@ final class OpenApi {
 
     private static Object content(String type, Object schema) {
         return object(type, object("schema", schema));
-    }
-
-    private static String upper(String name) {
-        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 }
