@@ -391,6 +391,30 @@ class PageIT extends InBrowser {
     }
 
     @Test
+    void thePageSaysWhenBlocksThatItShowedAreLost() throws Exception {
+        Page page = as(MUNICIPALITY);
+        page.waitForRequest(request -> request.url().contains("streams/blocks?from=2."), () -> {
+            Town.call(ledger, Town.grant(1, 1, "lost later"));
+            page.reload();
+        });
+        see(page, "lost later");
+        ledger.close();
+        directory = directory.resolve("restored");
+        try (Ledger restored = Town.node(directory).open()) {
+            Town.call(restored, Town.grant(1, 1, "instead"));
+        }
+        open(gateway.uri().getPort());
+        see(page, "Blocks that this page showed earlier are no longer part of it");
+        see(page, "instead");
+        assertThat(page.innerText("main")).doesNotContain("lost later");
+        inspect(page, "lost-history");
+        page.setViewportSize(360, 800);
+        inspect(page, "lost-history-phone");
+        press(page, "Close this notice");
+        assertThat(page.locator("header .note").count()).isZero();
+    }
+
+    @Test
     void aLostConnectionIsShownAndResumed() throws Exception {
         Page page = as(MUNICIPALITY);
         gateway.close();

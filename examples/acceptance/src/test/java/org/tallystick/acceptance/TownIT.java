@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.iban4j.CountryCode;
 import org.iban4j.Iban;
 import org.junit.jupiter.api.Timeout;
@@ -55,6 +56,7 @@ class TownIT extends InBrowser {
             shop = open("Shop");
             pool = open("Pool");
             officerStartsAScheme();
+            officerHasTenTabs();
             shopRegisters();
             parentPays();
             parentAsksCostsBack();
@@ -80,6 +82,13 @@ class TownIT extends InBrowser {
 
     private Page open(String role) {
         return visitor(language, width, addresses.get(role));
+    }
+
+    private void officerHasTenTabs() {
+        List<Page> tabs = Stream.generate(office.context()::newPage).limit(9).toList();
+        tabs.forEach(tab -> tab.navigate(office.url()));
+        tabs.forEach(tab -> tab.waitForSelector("header nav"));
+        tabs.forEach(Page::close);
     }
 
     /** Of "English|Dutch". */
@@ -308,6 +317,10 @@ class TownIT extends InBrowser {
         Page away = open("Pool");
         away.waitForFunction("() => Object.keys(localStorage).some(name => name.includes(' cards '))");
         away.evaluate("() => navigator.serviceWorker.ready");
+        away.context().route("**", route -> route.fulfill(new Route.FulfillOptions().setStatus(502)));
+        away.reload(); // as behind a proxy whose gateway is down
+        read(away, "Till|Kassa");
+        away.context().unrouteAll();
         away.context().setOffline(true);
         away.reload();
         press(phone, "Credit|Tegoed");

@@ -10,7 +10,8 @@ import org.tallystick.model.Bytes;
 
 /**
  * A host's own pages and operations, which a gateway serves under {@code /app/} with its sign-in, limits and content policy.
- * The pages can import {@code /tallystick.js} and {@code /parts.js}, and use {@code /page.css}.
+ * The pages can import {@code ../tallystick.js} and {@code ../parts.js}, and use {@code ../page.css}. Relative links
+ * keep working under a path prefix.
  */
 public interface WebApplication {
     /** The public files by name, each ending in html, css, js, svg or csv; {@code /app/} shows {@code index.html}. Asked once. */

@@ -5,7 +5,10 @@ import { acceptedRecoveries, el, fill, note, output, problem, refresh, session, 
 import { VIEWS } from './views.js';
 
 const [header, main, footer] = ['header', 'main', 'footer'].map(name => document.querySelector(name));
+const GATEWAY = new URL('.', import.meta.url);
+const KNOWN_LEDGER = `chainId ${GATEWAY.pathname}`; // one host can serve several ledgers
 const banner = output();
+const historyNotice = output();
 const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
 let [visit, paused, obstacle, connection] = [0, false, null, null];
 
@@ -17,24 +20,25 @@ function frame() {
     location.hash = `#/search?q=${encodeURIComponent(box.value)}`;
   };
   fill(header, el('button.skip', { onclick: () => main.focus() }, t('skip')),
-    el('div.top', el('a.brand', { href: '#/' }, el('img', { src: '/icon.svg', alt: '' }), session.client?.genesis.network ?? 'Tallystick'),
+    el('div.top', el('a.brand', { href: '#/' }, el('img', { src: 'icon.svg', alt: '' }), session.client?.genesis.network ?? 'Tallystick'),
       !obstacle && el('form', { role: 'search', onsubmit }, box, el('button', t('search'))),
       el('button', { lang: other, onclick: () => { localStorage.language = other; location.reload(); } }, name)),
     !obstacle && el('nav', ['overview', 'blocks', 'contracts', 'governance', 'nodes', ...session.client.contracts.has('attachments') ? ['data', 'me'] : [], 'key']
-      .map(view => el('a', { href: `#/${view}` }, t(view)))), banner);
+      .map(view => el('a', { href: `#/${view}` }, t(view)))), banner, historyNotice);
   fill(footer, !obstacle && el('div.row.between', el('span', `${t('ledgerId')}: `, el('code', session.client.chainId)),
     el('button', { onclick: event => fill(event.target, t((paused = !paused) ? 'resume' : 'pause')) }, t(paused ? 'resume' : 'pause'))));
 }
 
 async function blocked(error) {
   if (error.reason === 'WRONG_CHAIN') {
-    const onclick = () => { localStorage.chainId = error.served; start(); };
-    return [t('cannotShow'), note('warn', t('otherLedger', el('code', localStorage.chainId), el('code', error.served))), el('button', { onclick }, t('goOn'))];
+    const onclick = () => { localStorage[KNOWN_LEDGER] = error.served; start(); };
+    return [t('cannotShow'), note('warn', t('otherLedger', el('code', localStorage[KNOWN_LEDGER]), el('code', error.served))), el('button', { onclick }, t('goOn'))];
   }
   // A person needs no role for their own data.
   const own = error.status === 403 && session.client && await VIEWS.get('me')({ after: location.hash.split('after=')[1] }).catch(() => null);
   if (own) return [...own, el('h2', t('key')), (await VIEWS.get('key')()).slice(1)];
-  return [401, 403].includes(error.status) ? [t('signIn'), problem(error), (await VIEWS.get('key')()).slice(1)] : [t('cannotShow'), problem(error)];
+  const needsKey = [401, 403].includes(error.status) && error.reason !== 'PROXY_REJECTED';
+  return needsKey ? [t('signIn'), problem(error), (await VIEWS.get('key')()).slice(1)] : [t('cannotShow'), problem(error)];
 }
 
 async function draw() {
@@ -69,6 +73,13 @@ async function readStatus(client) {
   if (before && before !== JSON.stringify(session.versions)) await client.refresh();
 }
 
+/** Says that blocks which the page has shown are missing, until the reader closes the notice. */
+function tellOfLostBlocks(reason) {
+  session.assets.clear();
+  const close = el('button', { onclick: () => fill(historyNotice) }, t('understood'));
+  fill(historyNotice, note('warn', el('p', t(reason)), close));
+}
+
 /** Refreshes each second while blocks come, and every five otherwise, since health changes without them. */
 async function follow(client, signal) {
   let stale = 0;
@@ -77,8 +88,11 @@ async function follow(client, signal) {
     if (connected || !banner.firstChild) fill(banner, !connected && note('warn', t('offline')));
   };
   (async () => {
-    for await (const _ of client.stream('blocks', { signal, onConnection })) stale = 2;
-  })().catch(() => pause(1_000).then(start));
+    for await (const _ of client.stream('blocks', { signal, onConnection, patience: 10_000 })) stale = 2;
+  })().catch(error => {
+    if (error.reason === 'LOST_HISTORY' || error.reason === 'BEHIND') tellOfLostBlocks(error.reason);
+    pause(1_000).then(start);
+  });
   for (let round = 1; !signal.aborted; round++) {
     await pause(1_000);
     if (!paused && !document.hidden && (stale-- > 0 || round % 5 === 0)) await Promise.allSettled([readStatus(client).then(refresh)]);
@@ -92,8 +106,8 @@ async function start(retrying) {
   const before = obstacle?.reason;
   try {
     session.key = await Key.load();
-    const client = await connect(location.origin, { key: session.key, acceptRecoveries: acceptedRecoveries() });
-    if ((localStorage.chainId ??= client.chainId) !== client.chainId) throw new LedgerError('WRONG_CHAIN', '', { served: client.chainId });
+    const client = await connect(GATEWAY, { key: session.key, acceptRecoveries: acceptedRecoveries() });
+    if ((localStorage[KNOWN_LEDGER] ??= client.chainId) !== client.chainId) throw new LedgerError('WRONG_CHAIN', '', { served: client.chainId });
     session.client = client;
     await readStatus(client);
     obstacle = null;

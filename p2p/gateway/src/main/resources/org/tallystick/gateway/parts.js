@@ -106,7 +106,7 @@ function written(text) {
 /** Any value, by its type; `whole` shortens no id. */
 export function show(schema, type, value, whole) {
   if (value === '' && type.name === 'scope' && schema.contract === 'access') return t('everywhere');
-  if (value == null || value.length === 0) return '–';
+  if (value == null || value.length === 0 || typeof value === 'function') return '–'; // as an absent `valueOf` is
   switch (type.type) {
     case 'optional': return show(schema, { unit: type.unit, ...type.of }, value, whole);
     case 'named': return [type.of.length > 1 && title(schema, value._type), show(schema, { type: value._type }, value, whole)];
@@ -159,7 +159,7 @@ export function story(status, { sender, call, events, revert }) {
 export function problem(error) {
   if (error.reason === 'RECOVERY_NOT_ACCEPTED') return recoveryQuestion(error.recovery);
   if (!error.reason) console.error(error);
-  const word = error.status === 403 ? 'noRole' : hasWord(error.reason) ? error.reason : 'problem';
+  const word = error.status === 403 && error.reason !== 'PROXY_REJECTED' ? 'noRole' : hasWord(error.reason) ? error.reason : 'problem';
   const usual = ['NO_STATEMENT', 'NO_PROJECTION', 'INDETERMINATE', 'noRole', 'CHANGED'].includes(word);
   return note(usual ? 'warn' : 'bad', error.revert ? sentence(error.revert) : [t(word), !usual && el('small', { lang: 'en' }, error.message)],
     error.id && el('p', link(`transactions/${error.id}`, t('details'))));

@@ -27,10 +27,43 @@ export class LedgerError extends Error {
     super(safeText(message ?? ''));
     Object.assign(this, more, { name: 'LedgerError', reason: safeText(reason) });
   }
+
+  /** The error as plain data. Send this to a worker or a store: structuredClone drops the reason of any Error. */
+  toJSON() {
+    const { cause, ...members } = this;
+    return { ...members, message: this.message };
+  }
 }
 
 function check(holds, message, reason = 'MALFORMED') {
   if (!holds) throw new LedgerError(reason, message);
+}
+
+// Objects in the hands of frameworks
+
+/** Ties the methods of an object to it, so that they also work through a Proxy, as in Vue, and as callbacks. */
+function bindMethods(object, prototype) {
+  for (const name of Object.getOwnPropertyNames(prototype).filter(name => name !== 'constructor')) {
+    Object.defineProperty(object, name, { value: object[name].bind(object), writable: true, configurable: true });
+  }
+}
+
+/** Unlike instanceof, this also knows a Date of another frame or of a test runner's sandbox. */
+const isDateObject = value => Object.prototype.toString.call(value) === '[object Date]';
+
+/** A plain copy of a value, which a form cannot change while it is signed. structuredClone rejects a Proxy. */
+function snapshot(value) {
+  if (value === null || typeof value !== 'object') return value;
+  if (isDateObject(value)) return new Date(value);
+  if (Array.isArray(value)) return Array.from(value, snapshot);
+  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, snapshot(member)]));
+}
+
+/** A field of a record. An absent one named `constructor` or `valueOf` is not the function that all objects inherit. */
+const fieldOf = (record, name) => typeof record[name] === 'function' ? undefined : record[name];
+
+function requireCrypto() {
+  check(globalThis.crypto?.subtle, 'there is no Web Crypto here: use HTTPS or loopback, or Node 20', 'UNSUPPORTED');
 }
 
 // Bytes
@@ -126,7 +159,7 @@ function write(schema, { type, of, max }, value, path) {
   const expect = (holds, what) => check(holds, `${path}: expected ${what}`);
   if (Object.hasOwn(NUMBERS, type)) {
     const [size, offset] = NUMBERS[type];
-    const number = type === 'instant' && (value instanceof Date || /T.*(Z|[+-]\d\d:\d\d)$/.test(value)) ? +new Date(value) : value;
+    const number = type === 'instant' && (isDateObject(value) || /T.*(Z|[+-]\d\d:\d\d)$/.test(value)) ? +new Date(value) : value;
     expect(/^-?\d+$/.test(number) && (typeof number !== 'number' || Number.isSafeInteger(number)),
       type === 'instant' ? 'a time such as 2026-01-31T09:00:00Z' : 'a whole number');
     expect(BigInt(number) >= -offset && BigInt(number) < 1n << BigInt(8 * size - 1), `a number in the range of ${type}`);
@@ -164,7 +197,7 @@ function write(schema, { type, of, max }, value, path) {
   const names = parts.map(field => field.name);
   expect(value && typeof value === 'object' && Object.keys(value).every(name => name === '_type' || names.includes(name)),
     `the fields ${names.join(', ')}`);
-  return parts.map(field => write(schema, field, value[field.name], `${path}.${field.name}`));
+  return parts.map(field => write(schema, field, fieldOf(value, field.name), `${path}.${field.name}`));
 }
 
 /** The value that some bytes stand for. */
@@ -211,14 +244,28 @@ function read(schema, { type, of, max }, input) {
 
 /** An Ed25519 key. `publicKey` is `ed25519:…`; `account` is the id of the account that began with it. */
 export class Key {
+  constructor() { bindMethods(this, Key.prototype); }
+
+  /**
+   * The key that structuredClone, postMessage or IndexedDB has made a plain object of.
+   * @param {{secret: CryptoKey, publicKey: string, account: string}} clone
+   * @returns {Key}
+   */
+  static from({ secret, publicKey, account }) {
+    check(secret?.type === 'private', 'expected a Key or its structured clone; JSON cannot hold a key', 'BAD_KEY');
+    return Object.assign(new Key(), { secret, publicKey, account });
+  }
+
   /** A new key. Only an exportable one can be written with toPem(). */
   static async generate({ exportable = false } = {}) {
+    requireCrypto();
     const pair = await crypto.subtle.generateKey('Ed25519', exportable, ['sign', 'verify']);
     return Key.#of(pair.privateKey, new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)));
   }
 
   /** Reads a key as `openssl genpkey -algorithm ed25519` writes it. It cannot be exported again. */
   static async fromPem(text) {
+    requireCrypto();
     const bytes = base64 => Uint8Array.from(atob(base64), letter => letter.charCodeAt(0));
     const load = exportable => crypto.subtle.importKey('pkcs8', bytes(text.replace(/-----.*?-----|\s/g, '')), 'Ed25519', exportable, ['sign']);
     try {
@@ -238,6 +285,7 @@ export class Key {
 
   static #stored(work) {
     return new Promise((resolve, reject) => {
+      check(globalThis.indexedDB, 'only a browser keeps keys; on a server use toPem and fromPem', 'UNSUPPORTED');
       const open = indexedDB.open('tallystick');
       open.onupgradeneeded = () => open.result.createObjectStore('keys');
       open.onerror = () => reject(open.error);
@@ -254,7 +302,7 @@ export class Key {
   /** The key that this browser keeps under a name, or undefined. */
   static async load(name = 'key') {
     const kept = await Key.#stored(keys => keys.get(name));
-    return kept && Object.assign(new Key(), kept);
+    return kept && Key.from(kept);
   }
 
   static forget(name = 'key') { return Key.#stored(keys => keys.delete(name)); }
@@ -271,7 +319,10 @@ export class Key {
   async sign(message) { return `${this.publicKey}:${toHex(new Uint8Array(await crypto.subtle.sign('Ed25519', this.secret, message)))}`; }
 }
 
-const signAll = async (keys, ...message) => (await Promise.all(keys.map(key => key.sign(join(message))))).sort();
+async function signAll(keys, ...message) {
+  const signers = keys.map(key => key.sign ? key : Key.from(key));
+  return (await Promise.all(signers.map(signer => signer.sign(join(message))))).sort();
+}
 
 async function isSigned(key, signature, ...message) {
   const verifier = await crypto.subtle.importKey('raw', fromHex(keyBytes(key)[1]), 'Ed25519', false, ['verify']);
@@ -304,8 +355,9 @@ export async function verifyStatement(chainId, schema, name, { statement, signer
 
 /** Signs a record for another account to submit; gives the value of a field `Signed<name>`. Needs no gateway. */
 export async function signStatement(chainId, schema, name, fields, keys, signer = keys[0].account) {
-  const signatures = await signAll(keys, ...statementMessage(chainId, schema, name, fields, signer));
-  return { ledger: chainId, contract: schema.contract, statement: fields, signer, signatures };
+  const statement = snapshot(fields);
+  const signatures = await signAll(keys, ...statementMessage(chainId, schema, name, statement, signer));
+  return { ledger: chainId, contract: schema.contract, statement, signer, signatures };
 }
 
 // Proofs
@@ -614,8 +666,54 @@ const BUILT_IN = new Map([
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
 
-const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
+/** How long a request is repeated at nodes that lack a block which this client has seen, in milliseconds. */
+const BEHIND_PATIENCE = 10_000;
+
+/** How long a stream polls after a proxy has held back its messages or the gateway had no place, in milliseconds. */
+const POLLING_PERIOD = 300_000;
+
+/** The streams to one host that keep a connection, in all tabs together. A browser has six connections for HTTP/1.1. */
+const MAX_HELD_CONNECTIONS = 2;
+
+/** Waits for a time, or until a signal aborts. */
+function pause(millis, signal) {
+  return new Promise(resolve => {
+    const end = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', end);
+      resolve();
+    };
+    const timer = setTimeout(end, signal?.aborted ? 0 : millis);
+    signal?.addEventListener('abort', end);
+  });
+}
+
 const isPassing = error => error.reason === 'UNREACHABLE' || error.status === 429 || error.status >= 500;
+
+/** The error for an answer that a proxy, a sign-in page or another server gave in the gateway's place. */
+function notFromGateway({ status, type, url }) {
+  const redirected = type === 'opaqueredirect' || (status >= 300 && status < 400);
+  const lasting = redirected || (status >= 400 && status < 500 && status !== 408 && status !== 429);
+  const message = `${redirected ? 'a redirect' : `status ${status}`} for ${url} is not from a gateway`;
+  return new LedgerError(lasting ? 'PROXY_REJECTED' : 'UNREACHABLE', message, { status });
+}
+
+/**
+ * Asks for the right to keep a connection to a host. The browser takes it back when the tab closes.
+ * @returns {Promise<(() => void) | null>} the function that gives it back; null when other streams have them all
+ */
+async function holdConnection(origin) {
+  const locks = globalThis.location && globalThis.navigator?.locks;
+  if (!locks) return () => {};
+  for (let place = 0; place < MAX_HELD_CONNECTIONS; place++) {
+    const release = await new Promise(resolve => {
+      const hold = lock => lock ? new Promise(giveBack => resolve(giveBack)) : resolve(null);
+      locks.request(`tallystick stream ${place} ${origin}`, { ifAvailable: true }, hold).catch(() => resolve(null));
+    });
+    if (release) return release;
+  }
+  return null;
+}
 
 function search(parameters) {
   const pairs = Object.entries(parameters).flatMap(([name, values]) => [values ?? []].flat().map(value => [name, value]));
@@ -623,14 +721,18 @@ function search(parameters) {
 }
 
 /**
- * Connects to a gateway. Options: `chainId`, the ledger that you mean; without it the gateway's word is taken for it.
+ * Connects to the gateway at a URL, with its path prefix if it has one; in a page the URL may be relative. Options:
+ * `chainId`, the ledger that you mean; without it the gateway's word is taken for it.
  * `key`, or `keys` and `account`, to sign in and to make calls. `now`, a clock in Unix milliseconds.
  * `checkpoint` and `acceptRecoveries`, as verifyProof takes them, for all proofs of this client.
  */
 export async function connect(url, {
   chainId, key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now, checkpoint, acceptRecoveries = [],
 } = {}) {
-  const client = Object.assign(new Client(), { origin: new URL(url).origin, keys, account, now });
+  requireCrypto();
+  const { origin, pathname } = new URL(url, globalThis.location?.href);
+  const base = origin + pathname.replace(/\/+$/, '');
+  const client = Object.assign(new Client(), { origin, url: base, keys: [...keys], account, now });
   client.chainId = chainId ?? (await client.health()).chainId;
   const [genesis] = await Promise.all([client.get('/v1/genesis'), client.refresh()]);
   client.genesis = await readGenesis(fromHex(genesis.encoded));
@@ -644,6 +746,15 @@ class Client {
   #statement = { until: 0 };
   #trusted = new Map();
   #lanes = new Set();
+  #contracts = new Map();
+  /** The highest block that a call or a stream has shown. Nodes that lack it do not answer this client. */
+  #height = 0;
+
+  constructor() {
+    bindMethods(this, Client.prototype);
+    Object.defineProperty(this, 'contracts', { get: () => this.#contracts }); // so that a frozen client can refresh
+    Object.defineProperty(this, 'genesis', { writable: true, configurable: true }); // a deep freeze fails on bytes
+  }
 
   /** What follows `Authorization: Bearer`; valid for at least two more minutes. */
   async token() {
@@ -656,17 +767,50 @@ class Client {
   }
 
   #reach(promise) {
-    return promise.catch(cause => { throw new LedgerError('UNREACHABLE', `${this.origin} does not answer`, { cause }); });
+    return promise.catch(cause => { throw new LedgerError('UNREACHABLE', `${this.url} does not answer`, { cause }); });
   }
 
-  async #fetch(path, json, signal = AbortSignal.timeout(45_000)) {
-    const headers = { ...json && { 'content-type': 'application/json' }, ...this.keys.length && { authorization: `Bearer ${await this.token()}` } };
-    const body = json && JSON.stringify(json, (_, value) => typeof value === 'bigint' ? String(value) : value);
-    const response = await this.#reach(fetch(this.origin + path, { method: json ? 'POST' : 'GET', headers, body, signal }));
-    if (response.ok) return response;
-    const { reason, detail, revert } = await this.#reach(response.json());
-    throw new LedgerError(reason ?? 'UNREACHABLE', detail ?? response.statusText, { status: response.status, revert }); // or a proxy's
+  /** A redirect is not followed: it would turn a POST into a GET, and the statement is for this origin. */
+  #send(path, options) {
+    return this.#reach(fetch(this.url + path, { ...options, cache: 'no-store', redirect: 'manual' }));
   }
+
+  /** The gateway's response to one request, which is a POST if it has a body. Throws its problem. */
+  async #fetchOnce(path, body, signal) {
+    const headers = {};
+    if (body) headers['content-type'] = 'application/json';
+    if (this.keys.length) headers.authorization = `Bearer ${await this.token()}`;
+    if (this.#height) headers['ledger-min-height'] = String(this.#height);
+    const response = await this.#send(path, { method: body ? 'POST' : 'GET', headers, body, signal });
+    const type = response.headers.get('content-type') ?? '';
+    if (response.ok && !type.startsWith('text/html')) return response;
+    const problem = await response.json().catch(() => null);
+    if (!type.startsWith('application/problem+json') || !problem?.reason) throw notFromGateway(response);
+    throw new LedgerError(problem.reason, problem.detail, { status: response.status, revert: problem.revert });
+  }
+
+  /** The same, repeated while the node is behind: it catches up, or the load balancer picks another. */
+  async #fetch(path, json) {
+    const body = json && JSON.stringify(json, (_, value) => typeof value === 'bigint' ? String(value) : value);
+    for (const end = Date.now() + BEHIND_PATIENCE; ; await pause(200)) {
+      try {
+        return await this.#fetchOnce(path, body, AbortSignal.timeout(45_000));
+      } catch (error) {
+        if (error.reason !== 'BEHIND' || Date.now() >= end) throw this.#told(error);
+      }
+    }
+  }
+
+  /** Gives back an error for the caller. If it says that blocks are lost, forgets what was learnt from them. */
+  #told(error) {
+    if (error.reason === 'BEHIND' || error.reason === 'LOST_HISTORY') {
+      this.#height = 0;
+      this.#trusted.clear();
+    }
+    return error;
+  }
+
+  #saw(height) { this.#height = Math.max(this.#height, Number(height) || 0); }
 
   async #post(path, json) { return this.#reach((await this.#fetch(path, json)).json()); }
 
@@ -676,10 +820,17 @@ class Client {
   /** The answer of the host's WebApplication to an operation. */
   app(operation, fields = {}) { return this.#post(`/app/${operation}`, fields); }
 
-  health() { return this.#reach(fetch(`${this.origin}/health/live`).then(response => response.json())); }
+  /** The node's health and the id of its ledger. Needs no key. */
+  async health() {
+    const response = await this.#send('/health/live', { signal: AbortSignal.timeout(45_000) });
+    const report = await response.json().catch(() => null);
+    if (report?.chainId) return report;
+    if (report?.reason) throw new LedgerError(report.reason, report.detail, { status: response.status });
+    throw notFromGateway(response);
+  }
 
   /** Reads `contracts` again: the schemas as the gateway shows them, by name. Needed for the calls of a new version. */
-  async refresh() { this.contracts = new Map((await this.get('/v1/contracts')).contracts.map(one => [one.contract, one])); }
+  async refresh() { this.#contracts = new Map((await this.get('/v1/contracts')).contracts.map(one => [one.contract, one])); }
 
   /** A schema that is safe to sign with: built in, part of the genesis, or proven. Labels of built-in ones are the gateway's. */
   async schema(name) {
@@ -703,7 +854,8 @@ class Client {
   /** Signs a call once, submits it, and gives the final transaction. Throws the contract's reason if it reverts. */
   async call(contract, name, fields = {}) {
     check(this.keys.length, 'connect with a key to make calls', 'NO_KEY');
-    const call = encodeCall(await this.schema(contract), name, fields);
+    const values = snapshot(fields);
+    const call = encodeCall(await this.schema(contract), name, values);
     while (this.#lanes.size >= Math.min(this.genesis.config.lanes, 64)) await pause(20);
     let own = 0;
     while (this.#lanes.has(own)) own++;
@@ -732,6 +884,7 @@ class Client {
     for (let end = Date.now() + 150_000, first = unsent; Date.now() < end; first = false) {
       try {
         const { status, detail, receipt } = await this.#post('/v1/transactions', { body, signatures });
+        this.#saw(receipt?.height);
         if (status === 'SUCCEEDED') return { id, status, receipt };
         if (receipt) throw new LedgerError(receipt.revert?.name ?? status, detail, { revert: receipt.revert, id });
       } catch (error) {
@@ -747,46 +900,91 @@ class Client {
   /** The gateway's answer to a query; undefined for an absent value. */
   async query(contract, name, fields = {}) { return (await this.#post(`/v1/contracts/${contract}/queries/${name}`, fields)).value; }
 
-  /** `{rows, height, next}` of a table or event. Options: `where`, `order`, `after`, `limit`. */
+  /** `{rows, height, position, next}` of a table or event. Options: `where`, `order`, `after`, `limit`. */
   list(contract, name, options) { return this.get(`/v1/contracts/${contract}/rows/${name}`, options); }
 
   /**
-   * Yields `{data, position}` of 'blocks', 'events' or 'rows', each once, and reconnects by itself. Options: `from` (a height, or
-   * the last position handled), `contract`, `name`, `signal` to end it, `onConnection(true or false)`.
+   * Yields the messages of a stream, each once, and reconnects by itself. Where it cannot keep a connection, it polls.
+   * Throws LOST_HISTORY if the ledger has other blocks than those before the position, and BEHIND if it lacks them.
+   * @param {'blocks' | 'events' | 'rows'} kind
+   * @param {object} [options]
+   * @param {string | number} [options.from] the last position handled, that of a list, or a height; else the next block
+   * @param {string} [options.contract] only the messages of this contract
+   * @param {string} [options.name] only this event or table
+   * @param {AbortSignal} [options.signal] ends the stream
+   * @param {(connected: boolean, error?: LedgerError) => void} [options.onConnection]
+   * @param {number} [options.patience] how long to wait for a node that has not reached the position, in milliseconds
+   * @returns {AsyncGenerator<{data: any, position: string}>}
    */
-  async *stream(kind, { from, contract, name, signal, onConnection = () => {} } = {}) {
+  async *stream(kind, { from, contract, name, signal, onConnection = () => {}, patience = 60_000 } = {}) {
+    let connected = false;
+    let pollUntil = 0;
+    let behindSince = null;
     while (!signal?.aborted) {
-      const link = new AbortController();
-      const abort = () => link.abort();
-      const unlessSilent = promise => {
-        const timer = setTimeout(abort, 15_000); // three heartbeats
-        return promise.finally(() => clearTimeout(timer));
-      };
-      signal?.addEventListener('abort', abort);
+      const starting = from == null; // a poll gets the position first, so that a failed connection skips nothing
+      const release = starting || Date.now() < pollUntil ? null : await holdConnection(this.origin);
+      const path = `/v1/streams/${kind}${search({ from, contract, name, wait: release ? null : false })}`;
+      let delay = 500 + 1_000 * Math.random();
       try {
-        const response = await unlessSilent(this.#fetch(`/v1/streams/${kind}${search({ from, contract, name })}`, undefined, link.signal));
-        const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-        onConnection(true);
-        for (let rest = '', piece; !(piece = await unlessSilent(this.#reach(reader.read()))).done;) {
-          const messages = (rest + piece.value).split('\n\n');
-          rest = messages.pop();
-          for (const message of messages) {
-            const { id, event, data } = Object.fromEntries(message.split('\n').map(line => line.split(/: (.*)/s)));
-            const json = data && JSON.parse(data);
-            from = id ?? from;
-            if (event && json.reason !== 'EXPIRED') throw new LedgerError(json.reason, json.detail, { status: json.status });
-            if (json && !event) yield { data: json, position: id };
+        for await (const { id, event, data, retry } of this.#messages(path, signal, release ? 5_000 : 15_000)) {
+          const json = data && JSON.parse(data);
+          if (event && json.reason === 'EXPIRED') break;
+          if (event) throw new LedgerError(json.reason, json.detail, { status: json.status });
+          if (!connected) onConnection(true);
+          connected = true;
+          behindSince = null;
+          from = id ?? from;
+          if (retry) delay = starting ? 0 : Math.min(Number(retry), 5_000);
+          if (json) {
+            this.#saw(json.height);
+            yield { data: json, position: id };
           }
         }
       } catch (error) {
         if (signal?.aborted) return;
-        onConnection(false);
-        if (!isPassing(error)) throw error;
+        connected = false;
+        onConnection(false, error);
+        if (release && (error.silent || error.reason === 'BUSY')) pollUntil = Date.now() + POLLING_PERIOD;
+        if (error.reason === 'BEHIND') behindSince ??= Date.now();
+        const waitedInVain = error.reason === 'BEHIND' && Date.now() - behindSince >= patience;
+        if (waitedInVain || !isPassing(error)) throw this.#told(error);
       } finally {
-        signal?.removeEventListener('abort', abort);
-        abort();
+        release?.();
       }
-      await pause(500 + 1_000 * Math.random());
+      await pause(delay, signal);
+    }
+  }
+
+  /** The server-sent events of one response, each as its fields. A time without any bytes ends it with `silent`. */
+  async *#messages(path, signal, firstMillis) {
+    const link = new AbortController();
+    const abort = () => link.abort();
+    const within = (millis, promise) => new Promise((resolve, reject) => {
+      const silence = () => reject(new LedgerError('UNREACHABLE', `${this.url} has sent nothing`, { silent: true }));
+      const timer = setTimeout(silence, millis);
+      promise.then(resolve, reject).finally(() => clearTimeout(timer));
+    });
+    if (signal?.aborted) return;
+    signal?.addEventListener('abort', abort);
+    try {
+      const response = await within(firstMillis, this.#fetchOnce(path, undefined, link.signal));
+      if (!response.headers.get('content-type')?.startsWith('text/event-stream')) throw notFromGateway(response);
+      const reader = response.body.getReader();
+      const decoder = new TextDecoder();
+      let rest = '';
+      for (let millis = firstMillis; ; millis = 15_000) { // three heartbeats
+        const { done, value } = await within(millis, this.#reach(reader.read()));
+        if (done) return;
+        const messages = (rest + decoder.decode(value, { stream: true })).split('\n\n');
+        rest = messages.pop();
+        for (const message of messages) {
+          if (signal?.aborted) return;
+          yield Object.fromEntries(message.split('\n').map(line => line.split(/: (.*)/s)));
+        }
+      }
+    } finally {
+      signal?.removeEventListener('abort', abort);
+      abort();
     }
   }
 

@@ -7,6 +7,7 @@ import static org.tallystick.projection.Town.MUNICIPALITY;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -22,15 +23,24 @@ class GatewayProxyTest extends GatewayFixture {
     private int port;
 
     private void openAs(String address) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = freePort();
         gateway = HttpGateway.listen("127.0.0.1", port)
                 .limits(GENEROUS)
                 .address(URI.create(address))
                 .allowOrigin(URI.create("https://friend.example"))
                 .publicScope("client");
         open();
+    }
+
+    /** Below the ports that the system hands out, so that no connection takes it while the node opens. */
+    private static int freePort() throws IOException {
+        for (int candidate = 12_000 + (int) (ProcessHandle.current().pid() % 4_000); ; candidate++) {
+            try (ServerSocket free = new ServerSocket(candidate, 1, InetAddress.getByName("127.0.0.1"))) {
+                return free.getLocalPort();
+            } catch (BindException taken) {
+                assertThat(candidate).isLessThan(32_768);
+            }
+        }
     }
 
     /** The first lines of the answer to a request: its head, and lines of the body. */

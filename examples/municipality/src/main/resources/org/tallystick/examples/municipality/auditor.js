@@ -1,6 +1,6 @@
 // From a scheme's totals down to each signed consent. The server gives lists; this browser checks them against proofs.
-import { verifyStatement } from '/tallystick.js';
-import { card, download, el, facts, link, note, output, session, short, table } from '/parts.js';
+import { verifyStatement } from '../tallystick.js';
+import { card, download, el, facts, link, note, output, session, short, table } from '../parts.js';
 import { ask, between, button, buttons, euro, go, isoDay, moment, month, need, row, schemeOf, sum, tag, town, units } from './kit.js';
 import { say } from './texts.js';
 

@@ -1,5 +1,5 @@
 // What the officer does for one family: letters, cards, coupons, corrections and erasure.
-import { card, download, el, facts, lines, link, live, note, table } from '/parts.js';
+import { card, download, el, facts, lines, link, live, note, table } from '../parts.js';
 import {
   amountInput, ask, atTill, between, buttons, change, choice, claimLine, codeKey, counted, day, fold, form, fromBase64, go, input, joined, lastDay, moment, need, newCode, qr, row,
   schemeOf, showCode, step, tag, tick, toUnits, town, units,
@@ -34,7 +34,7 @@ export async function families() {
 const letter = ({ household, code }) => el('section.sheet', el('b', say(`Municipality of ${town.name}`, `Gemeente ${town.name}`)),
   el('address', [household.name, ...household.address.split(', ')].map(line => el('div', line))), el('h2', say('There is credit for your children', 'Er staat tegoed klaar voor uw kinderen')),
   el('p', say(`Dear ${household.name},`, `Beste ${household.name},`)), el('p', say('Your children get credit from us. This is how you start:', 'Uw kinderen krijgen tegoed van ons. Zo begint u:')),
-  el('ol', [say(`On your phone, go to ${location.host}/app/`, `Ga op uw telefoon naar ${location.host}/app/`), say('Choose “Use my credit”.', 'Kies “Mijn tegoed gebruiken”.'), say('Enter this code:', 'Vul deze code in:')].map(one => el('li', one))),
+  el('ol', [say(`On your phone, go to ${location.host}${location.pathname}`, `Ga op uw telefoon naar ${location.host}${location.pathname}`), say('Choose “Use my credit”.', 'Kies “Mijn tegoed gebruiken”.'), say('Enter this code:', 'Vul deze code in:')].map(one => el('li', one))),
   showCode(code), el('p', say('The code works once. Give it to no other person.', 'De code werkt één keer. Geef hem niet aan een ander.')),
   el('p', say(`No phone, or a question? Call or visit us: ${town.help}. You can also get a card or coupons.`, `Geen telefoon, of een vraag? Bel of kom langs: ${town.help}. U kunt ook een pas of bonnen krijgen.`)));
 

@@ -1,6 +1,6 @@
 // A family's phone. It has one key to sign in, and one for each right; none leaves the browser.
-import { fromHex } from '/tallystick.js';
-import { card, el, fill, lines, live, note, output } from '/parts.js';
+import { fromHex } from '../tallystick.js';
+import { card, el, fill, lines, live, note, output } from '../parts.js';
 import {
   PASS_LIFETIME, amountInput, ask, atTill, between, buttons, change, choice, claimLine, contentOf, counted, euro, explain, form, go, helpCard, input, isoDay,
   joined, lastDay, moment, need, ownKey, pause, qr, row, schemeOf, showCode, signPass, step, stored, tag, tidyCode, titleOf, toBase64, toCents, town, units, useKey,
@@ -146,7 +146,7 @@ const help = async () => [await helpCard(), card(say('Another phone', 'Een ander
   el('p', say('Enter a code on your new phone. This phone then stops working. Lost your phone? Call us.', 'Vul op uw nieuwe telefoon een code in. Deze telefoon werkt daarna niet meer. Telefoon kwijt? Bel ons.')),
   buttons([say('Show the code', 'Toon de code'), async () => {
     const code = await ask('movingCode');
-    return el('div.centre', await qr(`${location.origin}/app/#/holder?code=${code}`), showCode(code), note('warn', say('Never give this code to another person.', 'Geef deze code nooit aan een ander.')));
+    return el('div.centre', await qr(`${location.origin}${location.pathname}#/holder?code=${code}`), showCode(code), note('warn', say('Never give this code to another person.', 'Geef deze code nooit aan een ander.')));
   }]))];
 
 const shops = async () => Object.entries(await ask('places')).map(([scheme, places]) =>

@@ -1,5 +1,5 @@
 // The officer's desk: schemes, lists, requests, shops and payouts. Families are in families.js.
-import { card, download, el, facts, fill, lines, link, note, output, short, table } from '/parts.js';
+import { card, download, el, facts, fill, lines, link, note, output, short, table } from '../parts.js';
 import {
   MONEY, area, ask, between, buttons, change, choice, contentOf, day, euro, explain, fold, form, fromBase64, go, input, isoDay, joined, lastDay, moment, need, pause, row,
   schemeOf, sum, tag, tick, titleOf, toCents, toUnits, town, units,

@@ -1,6 +1,6 @@
 // A till saves each sale before it sends it, and keeps it until the ledger has answered. So a sale survives a lost connection.
-import { accountOf, verifyStatement } from '/tallystick.js';
-import { refresh, session } from '/parts.js';
+import { accountOf, verifyStatement } from '../tallystick.js';
+import { refresh, session } from '../parts.js';
 import { ask, need, schema, schemeOf, stored, sum, town } from './kit.js';
 
 /** What a till risks without connection, in cents, and the age in ms up to which its list of cards counts. */
@@ -68,7 +68,7 @@ export async function catchUp(schemes) {
 /** Copies the page into the browser, so that it opens without connection. */
 export async function install() {
   const files = performance.getEntriesByType('resource').map(one => one.name).filter(name => /\.(js|css)$/.test(name));
-  await (await caches.open('till')).addAll([...new Set(files), '/app/', '/icon.svg', '/health/live', '/v1/genesis', '/v1/contracts']);
+  await (await caches.open('till')).addAll([...new Set(files), './', '../icon.svg', '../health/live', '../v1/genesis', '../v1/contracts']);
   const rules = { createScriptURL: () => 'offline.js' };
   await navigator.serviceWorker.register((globalThis.trustedTypes?.createPolicy('worker', rules) ?? rules).createScriptURL(''));
 }

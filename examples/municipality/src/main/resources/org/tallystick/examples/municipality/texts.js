@@ -1,5 +1,5 @@
 // Texts for constants, in English and Dutch. All other texts stand where they are used.
-import { language } from '/words.js';
+import { language } from '../words.js';
 
 export const say = (english, dutch) => language === 'nl' ? dutch : english;
 

@@ -1,6 +1,6 @@
 // The till of a shop, pool or school. Its key follows from the shop's code, so a shop can have several tills.
-import { accountOf, toHex } from '/tallystick.js';
-import { card, el, fill, lines, live, note, output, refresh, session, table } from '/parts.js';
+import { accountOf, toHex } from '../tallystick.js';
+import { card, el, fill, lines, live, note, output, refresh, session, table } from '../parts.js';
 import {
   PASS_LIFETIME, amountInput, area, ask, askQuickly, between, button, buttons, change, choice, codeKey, contentOf, counted, day, euro, explain, fold, form, fromBase64, go,
   helpCard, input, isAway, isoDay, moment, need, newCode, ownKey, pause, remembered, row, schemeOf, showCode, signPass, step, stored, tag, tick, tidyCode, titleOf, toUnits,

@@ -1,7 +1,7 @@
 // The frame. An address is #/ROLE/VIEW?PARAMETERS. The module of a role exports `name`, `start(code)`, and `views`, each with a
 // `title`, `draw(parameters, signal)` and perhaps a `tab`. Its `gate()` may give a view that comes before all others.
-import { card, el, fill, note, refresh } from '/parts.js';
-import { language } from '/words.js';
+import { card, el, fill, note, refresh } from '../parts.js';
+import { language } from '../words.js';
 import { explain, go, ownKey, remembered, row, town, useKey } from './kit.js';
 import { say } from './texts.js';
 
@@ -19,7 +19,7 @@ function frame(name, role, view, gated) {
   document.body.className = name;
   document.title = `${view.title} – ${town.name ?? ''}`;
   fill(header, el('a.skip', { href: '#/', onclick: event => { event.preventDefault(); main.focus(); } }, say('Skip to the content', 'Naar de inhoud')),
-    el('div.top', el('span.brand', el('img', { src: '/icon.svg', alt: '' }), el('span', town.name, el('small', role.name))),
+    el('div.top', el('span.brand', el('img', { src: '../icon.svg', alt: '' }), el('span', town.name, el('small', role.name))),
       el('button', { lang: say('nl', 'en'), onclick: translate }, say('Nederlands', 'English'))),
     tabs.length > 0 && el('nav', tabs.map(([path, one]) => el('a', { href: `#/${name}/${path}`, 'aria-current': one === view && 'page' }, one.tab))));
   fill(footer, town.help && el('p', say(`Need help? Call or visit us: ${town.help}.`, `Hulp nodig? Bel of kom langs: ${town.help}.`)),
@@ -37,7 +37,7 @@ town.redraw = async (message, to) => {
   try {
     role = name === 'welcome' ? WELCOME : await import(`./${name}.js`);
     view = role.views[Object.hasOwn(role.views, path) ? path : ''];
-    town.chainId ??= (await (await fetch('/health/live')).json()).chainId;
+    town.chainId ??= (await (await fetch('../health/live')).json()).chainId;
     if (started !== name || parameters.code) await role.start(parameters.code);
     if (parameters.code) history.replaceState(null, '', `#/${name}/`); // the code is a secret
     started = name;

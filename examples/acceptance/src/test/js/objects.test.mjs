@@ -1,0 +1,88 @@
+// What frameworks, stores, workers and bundlers do to the module and its objects. NginxIT runs this.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { createRequire } from 'node:module';
+import test from 'node:test';
+import { runInNewContext } from 'node:vm';
+import { Key, connect, decode, encode, signStatement } from './tallystick.mjs';
+import { reactive, readonly } from './vue.mjs';
+
+const { SHIPPED } = process.env;
+const grant = (to, note) => ({ order: 200, to, amount: 5, purpose: 'SPORT', note, ages: [4] });
+
+/** Wraps every object that can be reached, whatever its class. */
+function deepProxy(target) {
+  const wrap = value => typeof value === 'object' && value !== null ? deepProxy(value) : value;
+  return new Proxy(target, { get: (...at) => wrap(Reflect.get(...at)) });
+}
+
+function deepFreeze(value) {
+  Object.values(value).filter(member => typeof member === 'object' && member !== null).forEach(deepFreeze);
+  return Object.freeze(value);
+}
+
+for (const [name, wrap] of Object.entries({ reactive, readonly, deepProxy, deepFreeze })) {
+  test(`key, client and values work after ${name}`, async () => {
+    const key = wrap(await Key.generate({ exportable: true }));
+    const client = wrap(await connect(SHIPPED, wrap({ keys: [key] })));
+    await client.refresh();
+    const { id, receipt } = await client.call('grants', 'Give', wrap(grant(key.account, name)));
+    assert.equal((await client.proveTransaction(id)).call.value.note, name);
+    for await (const { data } of client.stream('blocks', wrap({ from: receipt.height }))) {
+      assert.equal(data.height, receipt.height);
+      break;
+    }
+    assert.equal((await Key.fromPem(await key.toPem())).account, key.account);
+  });
+}
+
+test('a cloned key signs, methods work on their own, and JSON holds no secret', async () => {
+  const key = await Key.generate();
+  const { call } = await connect(SHIPPED, { key: structuredClone(key) });
+  assert.equal((await call('grants', 'Give', grant(key.account, ''))).status, 'SUCCEEDED');
+  assert.equal(await Key.from(structuredClone(key)).sign(Uint8Array.of(1)), await key.sign(Uint8Array.of(1)));
+  assert.throws(() => Key.from(JSON.parse(JSON.stringify(key))), { reason: 'BAD_KEY' });
+  const error = await call('grants', 'Withdraw', { order: -1 }).catch(thrown => thrown);
+  assert.equal(structuredClone(error.toJSON()).reason, 'NoGrant');
+  assert.match(JSON.stringify(error), /There is no grant/);
+});
+
+test('what is signed and asked is the form as it was, though the page resets it at once', async () => {
+  const key = await Key.generate();
+  const client = await connect(SHIPPED, { key });
+  const form = reactive(grant(key.account, 'as typed'));
+  const sending = client.call('grants', 'Give', form);
+  form.note = '';
+  form.ages.pop();
+  const { receipt } = await sending;
+  assert.deepEqual(receipt.call.value, { ...grant(key.account, 'as typed'), order: '200', amount: '5' });
+
+  const question = reactive({ order: 200 });
+  const asking = client.query('grants', 'Find', question);
+  question.order = -1;
+  assert.equal((await asking).note, 'as typed');
+
+  const fields = reactive({ number: 1, validUntil: runInNewContext('new Date(4e12)') });
+  const consent = await signStatement(client.chainId, await client.schema('grants'), 'Consent', fields, [key]);
+  fields.number = 2;
+  assert.equal((await client.call('grants', 'Agree', { consent: structuredClone(consent) })).receipt.result, '1');
+});
+
+test('an optional field may have the name of a member of all objects', () => {
+  const fields = ['constructor', 'valueOf'].map(name => ({ name, type: 'optional', of: { type: 'int' } }));
+  const schema = { types: { Odd: fields } };
+  assert.deepEqual(decode(schema, { type: 'Odd' }, encode(schema, { type: 'Odd' }, { valueOf: 1 })), { valueOf: 1 });
+});
+
+test('the module works minified for older browsers, and loads on a server without any web API', async () => {
+  const bundle = (...options) => execFileSync('esbuild', ['--bundle', '--minify', 'tallystick.mjs', ...options]);
+  bundle('--format=cjs', '--target=es2020', '--outfile=bundle.cjs');
+  const bundled = createRequire(import.meta.url)('./bundle.cjs');
+  const key = await bundled.Key.generate();
+  const client = reactive(await bundled.connect(SHIPPED, { key }));
+  assert.equal((await client.call('grants', 'Give', grant(key.account, ''))).status, 'SUCCEEDED');
+
+  const bare = runInNewContext(`${bundle('--global-name=tallystick')}; tallystick`);
+  await assert.rejects(bare.connect(SHIPPED), { reason: 'UNSUPPORTED' });
+  await assert.rejects(Key.load(), { reason: 'UNSUPPORTED' });
+});
