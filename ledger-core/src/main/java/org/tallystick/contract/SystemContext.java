@@ -3,7 +3,6 @@ package org.tallystick.contract;
 import java.util.List;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
-import org.tallystick.model.Governor;
 import org.tallystick.model.LedgerConfig;
 
 /** What the built-in contracts may do beyond a {@link CallContext}. Changes by any other contract fail its call. */
@@ -13,9 +12,6 @@ public interface SystemContext extends CallContext {
 
     /** The validators and parameters that were decided last; those of {@link #config} unless a change is under way. */
     LedgerConfig decidedConfig();
-
-    /** The governors as decided last; only on a ledger that has them. */
-    List<Governor> governors();
 
     /** Whether a contract is in force and has a call of a name; the empty name stands for any. */
     boolean hasCall(String contract, String call);

@@ -21,6 +21,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.SettingException;
 import org.tallystick.spring.ListenerPositions.Cursor;
 
@@ -92,7 +93,7 @@ final class ListenerRunner implements Runnable {
                 }
             } catch (RuntimeException | MalformedException | Error e) {
                 surroundings.warnings().report(name, describe(e));
-                LOG.warn("the listener {} failed, and is tried again in {} s", name, pauseSeconds, e);
+                LOG.warn("the listener {} failed, and is tried again in {} s", name, pauseSeconds, SafeText.thrown(e));
                 pause(TimeUnit.SECONDS.toMillis(pauseSeconds));
                 pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
             }

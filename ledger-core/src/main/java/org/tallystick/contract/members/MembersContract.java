@@ -79,7 +79,14 @@ public final class MembersContract extends QuotaRecords {
     /** Lets an account write. */
     @Label(in = "en", value = "Admit the account {account} of {organisation}.")
     @Label(in = "nl", value = "Laat het account {account} van {organisation} toe.")
-    public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {}
+    public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {
+        /** Rejects the governors' common account: its removal would end the roles that they gave to guests. */
+        public AdmitAccount {
+            if (account.equals(GovernanceContract.ACCOUNT)) {
+                throw new IllegalArgumentException("the governors' common account belongs to no organisation");
+            }
+        }
+    }
 
     /** Ends an account's right to write, and its roles; its pending calls are dropped. */
     @Label(in = "en", value = "Remove the account {account} of {organisation}.")
@@ -188,6 +195,11 @@ public final class MembersContract extends QuotaRecords {
         return context.sender().equals(GovernanceContract.ACCOUNT);
     }
 
+    /** As decided last, by an earlier call of the same proposal too. */
+    private static List<Governor> governors(SystemContext context) {
+        return context.decidedConfig().governance().orElseThrow().governors();
+    }
+
     private static void requireGatekeeper(CallContext context, String scope) throws ContractRevert {
         if (!byGovernors(context)) {
             context.requireRole(GATEKEEPER, scope, Amount.ZERO);
@@ -224,11 +236,12 @@ public final class MembersContract extends QuotaRecords {
     /** A seat would outlive the membership. One proposal can end the seats first, and then the membership. */
     private void requireNoSeat(SystemContext context, Organisation leaving) throws ContractRevert {
         for (Validator validator : context.decidedConfig().validators().validators()) {
-            require(!leaving.nodes().contains(validator.node()), new HoldsSeat(validator.name()));
+            boolean belongs = leaving.nodes().contains(validator.node());
+            require(!belongs && !Names.lookAlike(validator.name(), leaving.name()), new HoldsSeat(validator.name()));
         }
-        for (Governor governor : context.governors()) {
+        for (Governor governor : governors(context)) {
             boolean belongs = accounts.get(context, governor.account()).equals(Optional.of(leaving.number()));
-            require(!belongs, new HoldsSeat(governor.name()));
+            require(!belongs && !Names.lookAlike(governor.name(), leaving.name()), new HoldsSeat(governor.name()));
         }
     }
 
@@ -242,6 +255,10 @@ public final class MembersContract extends QuotaRecords {
         requireOwn(owner, name, admitted || byGovernors(context));
         Directory next = all.withNode(name, node, admitted);
         if (admitted) {
+            ValidatorSet validators = ((SystemContext) context).decidedConfig().validators();
+            if (owner.isEmpty() && validators.indexOf(node).isPresent()) {
+                requireGatekeeper(context, AccessContract.EVERYWHERE); // else a member could take a seat as its shield
+            }
             boolean fits = find(next, name).nodes().size() <= MAX_NODES_EACH
                     && next.nodes().size() <= Genesis.MAX_MEMBER_NODES;
             require(fits, new DirectoryFull());
@@ -258,6 +275,14 @@ public final class MembersContract extends QuotaRecords {
         requireGatekeeper(context, name);
         Membership before = MembersState.membership(context, account);
         requireOwn(before.organisation(), name, admitted || byGovernors(context));
+        Optional<Governor> seat = governors((SystemContext) context).stream()
+                .filter(governor -> governor.account().equals(account))
+                .findFirst();
+        if (seat.isPresent() && !admitted) {
+            require(byGovernors(context), new HoldsSeat(seat.get().name()));
+        } else if (seat.isPresent() && before.organisation().isEmpty()) {
+            requireGatekeeper(context, AccessContract.EVERYWHERE); // as for the node of a validator
+        }
         long count = admitted ? before.removals() : before.removals() + 1;
         if (count > 0) {
             removals.put(context, account, count);
@@ -265,9 +290,6 @@ public final class MembersContract extends QuotaRecords {
         if (admitted) {
             accounts.put(context, account, organisation.number());
         } else {
-            for (Governor governor : ((SystemContext) context).governors()) {
-                require(byGovernors(context) || !governor.account().equals(account), new HoldsSeat(governor.name()));
-            }
             accounts.remove(context, account);
         }
         context.emit(new AccountChanged(name, account, admitted));

@@ -39,7 +39,6 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
@@ -188,11 +187,6 @@ final class ContractCallContext implements SystemContext {
     @Override
     public Membership membership(AccountId account) {
         return reader(contract).membership(account);
-    }
-
-    @Override
-    public List<Governor> governors() {
-        return GovernanceState.governance(reader(GovernanceContract.ID)).governors();
     }
 
     private StateReader reader(ContractId of) {

@@ -30,6 +30,7 @@ import org.tallystick.contract.access.AccessContract.Terms;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.accounts.AccountsContract.Keys;
 import org.tallystick.contract.accounts.AccountsContract.StopRecovery;
+import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
@@ -268,10 +269,32 @@ class RemovalTest {
     @Test
     void noSeatOutlivesItsOrganisation() throws ContractRevert {
         assertReverts("HoldsSeat", () -> decide(new RemoveOrganisation("ede")));
-        Call<?> removeNode = new MembersContract.RemoveNode("breda", new NodeId(key("breda node")));
-        assertReverts("HoldsSeat", () -> decide(removeNode, new RemoveOrganisation("breda")));
+        Call<?> removeNode = new MembersContract.RemoveNode("ede", new NodeId(key("ede node")));
+        assertReverts("HoldsSeat", () -> decide(removeNode, new RemoveOrganisation("ede")));
+        Call<?> unseat = new Change.RemoveValidator(key("breda votes"));
+        assertReverts("HoldsSeat", () -> decide(unseat, new RemoveOrganisation("breda")));
         decide(grant("gatekeeper", breda, "breda"));
         assertReverts("HoldsSeat", () -> bench.call(breda, new RemoveAccount("breda", breda)));
+
+        decide(
+                unseat,
+                new Change.RemoveGovernor(breda),
+                new Change.SetThresholds(1, 1),
+                new RemoveOrganisation("breda"));
+        assertThat(bench.query(new MembersContract.OrganisationOf(breda))).isEmpty();
+    }
+
+    @Test
+    void aMemberCannotClaimASeatAsItsShield() throws ContractRevert {
+        NodeId node = new NodeId(key("ede node"));
+        decide(
+                new RemoveAccount("breda", breda),
+                new MembersContract.RemoveNode("ede", node),
+                grant("gatekeeper", clerk, "delft"));
+
+        assertReverts("MissingRole", () -> bench.call(clerk, new AdmitAccount("delft", breda)));
+        assertReverts("MissingRole", () -> bench.call(clerk, new MembersContract.AdmitNode("delft", node)));
+        assertThatIllegalArgumentException().isThrownBy(() -> new AdmitAccount("delft", GovernanceContract.ACCOUNT));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
+import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlPosition.Mark;
 
 /**
@@ -114,7 +115,7 @@ final class ProjectionTracker {
         } catch (SQLException e) {
             sql.rollback();
             if (erasureProblem.isEmpty()) {
-                LOG.warn("rows derived from erased attachments cannot be deleted", e);
+                LOG.warn("rows derived from erased attachments cannot be deleted", SafeText.thrown(e));
             }
             erasureProblem = Optional.of(
                     "derived rows cannot be deleted, so this node confirms no erasure: " + SqlFaults.describe(e));

@@ -20,6 +20,7 @@ import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.projection.RejectedRows.Change;
 import org.tallystick.projection.RejectedRows.Put;
 
@@ -125,7 +126,7 @@ final class RowWriter {
                     put(table, change.put().get().source(), change.put().get().row());
                 }
             } catch (MalformedException e) {
-                LOG.debug("a rejected row of {} waits for a node with its schema", change.table(), e);
+                LOG.debug("a rejected row of {} waits for a node with its schema", change.table(), SafeText.thrown(e));
             }
         }
         flush();
@@ -165,7 +166,10 @@ final class RowWriter {
             return;
         }
         if (withRejections.add(table.name())) {
-            LOG.warn("the database rejects a row of {}; the other rows go on", table.name(), rejection.get());
+            LOG.warn(
+                    "the database rejects a row of {}; the other rows go on",
+                    table.name(),
+                    SafeText.thrown(rejection.get()));
         }
         rejected.add(batch.get(0).change(), rejection.get().getSQLState());
     }

@@ -36,6 +36,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.SchemaDecoder;
@@ -190,7 +191,7 @@ public final class SqlProjection implements Projection {
                 Status last = status;
                 Optional<String> problem = Optional.of(SqlFaults.describe(e));
                 if (!problem.equals(last.problem()) && !cancelled) {
-                    LOG.warn("the projection waits for its database", e);
+                    LOG.warn("the projection waits for its database", SafeText.thrown(e));
                 }
                 status = new Status(last.verified(), false, problem, last.tables(), last.rejected());
             }
@@ -280,7 +281,7 @@ public final class SqlProjection implements Projection {
                     .orElseThrow(() -> new LedgerBusyException("its database is still being filled"));
             return new SqlSelect(sql, table, selection).read(height, block);
         } catch (SQLException e) {
-            LOG.info("a list cannot be read: {}", e.toString());
+            LOG.info("a list cannot be read: {}", SafeText.line(e.toString()));
             if (SqlFaults.isMissingObject(e)) {
                 tablesMissing = true;
             }

@@ -215,7 +215,7 @@ class BadDecisionsTest {
         assertThat(call(alice, new MembersContract.RemoveOrganisation("v3"))).isEqualTo("HoldsSeat");
         MembersContract.RemoveNode removeNode = new MembersContract.RemoveNode("v3", cluster.nodeOf(3));
         assertThat(call(alice, removeNode)).isEqualTo("NodeOfValidator");
-        decide(removeNode, new MembersContract.RemoveOrganisation("v3"));
+        decide(removeNode);
 
         assertThat(call(alice, new MembersContract.RemoveNode("v2", cluster.nodeOf(2))))
                 .isEqualTo("QuorumLost");

@@ -4,6 +4,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.model.SafeText;
 
 /** Starts a keeper that carries out proposals when their delay is over, once the ledger has a delay. For one thread. */
 final class DelayedDecisions implements Runnable {
@@ -32,7 +33,7 @@ final class DelayedDecisions implements Runnable {
                         node.settings().client(ledger),
                         PACE,
                         now -> new GovernanceContract.Due(now, ledger.head().height() + 1),
-                        result -> log.debug("carrying out a delayed proposal: {}", result));
+                        result -> log.debug("carrying out a delayed proposal: {}", SafeText.line(result.toString())));
             }
         } catch (RuntimeException e) {
             log.warn("this node cannot carry out delayed proposals: {}", e.getMessage());

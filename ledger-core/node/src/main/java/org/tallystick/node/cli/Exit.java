@@ -16,6 +16,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.KeyFileException;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
 
@@ -68,9 +69,9 @@ enum Exit {
                                     ? " exists already"
                                     : " cannot be used" + why(file)));
         } else if (kind(fault) == FAILED) {
-            return FAILED.because(fault.toString());
+            return FAILED.because(SafeText.line(fault.toString()));
         }
-        return kind(fault).because(Objects.requireNonNullElse(fault.getMessage(), fault.toString()));
+        return kind(fault).because(SafeText.line(Objects.requireNonNullElse(fault.getMessage(), fault.toString())));
     }
 
     private static String why(FileSystemException fault) {
