@@ -51,6 +51,10 @@ class WindowGuideTest {
         }
     }
 
+    static LedgerBuilder erasingLetters(DataSource dataSource) {
+        return Ledger.builder().service(SqlProjection.into(dataSource).erasing("letters", "bill"));
+    }
+
     static LedgerBuilder inEarnest(DataSource dataSource, char[] password) {
         return Ledger.builder()
                 .service(SqlProjection.into(dataSource))

@@ -18,7 +18,6 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -54,18 +53,15 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     /** In the only or primary data source; empty without one. */
     static Optional<ListenerPositions> of(BeanFactory beans, Hash chain) {
-        DataSource database = beans.getBeanProvider(DataSource.class).getIfUnique();
-        if (database instanceof TransactionAwareDataSourceProxy proxy) {
-            database = proxy.getTargetDataSource(); // transactions are bound to this one
-        }
-        return Optional.ofNullable(database)
+        return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfUnique())
+                .map(HostBeans::withoutTransactionProxy)
                 .map(found -> new JdbcListenerPositions(found, managerOf(found, beans), chain));
     }
 
     /** A manager of another resource would not roll a position back. One for JPA goes first, as it also serves JDBC. */
     private static PlatformTransactionManager managerOf(DataSource database, BeanFactory beans) {
         return beans.getBeanProvider(PlatformTransactionManager.class).stream()
-                .filter(manager -> MigrationHooks.dataSourceOf(manager).equals(Optional.of(database)))
+                .filter(manager -> HostBeans.dataSourceOf(manager).equals(Optional.of(database)))
                 .min(Comparator.comparing(manager -> manager instanceof DataSourceTransactionManager))
                 .orElseGet(() -> new DataSourceTransactionManager(database));
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -27,6 +28,7 @@ final class LedgerListeners implements SmartLifecycle {
     private final ConfigurableListableBeanFactory beans;
     private final Ledger ledger;
     private final ListenerWarnings warnings;
+    private final Map<Class<?>, Boolean> listening = new ConcurrentHashMap<>(); // a bean may be made for each request
     private volatile Run run;
 
     /** The listeners between a start and a stop. */
@@ -39,7 +41,7 @@ final class LedgerListeners implements SmartLifecycle {
 
         synchronized Map<String, ListenerRunner> runnersOf(String beanName, Object bean) {
             Map<String, ListenerRunner> runners = new LinkedHashMap<>();
-            if (!beanNames.add(beanName)) {
+            if (beanNames.contains(beanName)) {
                 return runners;
             }
             positions = positions == null ? findPositions() : positions;
@@ -47,12 +49,14 @@ final class LedgerListeners implements SmartLifecycle {
                     new ListenerRunner.Surroundings(ledger, positions, warnings, stopping);
             listenersOf(AopProxyUtils.ultimateTargetClass(bean)).forEach((method, listener) -> {
                 String name = listener.value();
-                if (name.isBlank() || name.length() > 100 || !names.add(name)) {
+                if (name.isBlank() || name.length() > 100 || names.contains(name) || runners.containsKey(name)) {
                     throw new SettingException(
                             "give each @LedgerEventListener a name of its own, of at most 100 characters: " + name);
                 }
                 runners.put(name, new ListenerRunner(listener, bean, method, surroundings));
             });
+            beanNames.add(beanName);
+            names.addAll(runners.keySet());
             return runners;
         }
 
@@ -115,10 +119,10 @@ final class LedgerListeners implements SmartLifecycle {
         }
     }
 
-    private static boolean hasListeners(Class<?> type) {
+    private boolean hasListeners(Class<?> type) {
         return type != null
                 && !type.getName().startsWith("org.springframework.")
-                && !listenersOf(type).isEmpty();
+                && listening.computeIfAbsent(type, unused -> !listenersOf(type).isEmpty());
     }
 
     private static Map<Method, LedgerEventListener> listenersOf(Class<?> type) {

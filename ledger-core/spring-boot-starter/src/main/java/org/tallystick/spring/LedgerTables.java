@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.tallystick.contract.Contract;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
@@ -46,9 +47,10 @@ final class LedgerTables {
         } else if (databases.stream().findAny().isEmpty() && !settings.given().containsKey(Setting.PROJECTION)) {
             return Optional.empty();
         }
-        return Optional.of(SqlProjection.into(databases.getIfUnique(() -> {
+        DataSource database = databases.getIfUnique(() -> {
             throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
-        })));
+        });
+        return Optional.of(SqlProjection.into(HostBeans.withoutTransactionProxy(database)));
     }
 
     /**
@@ -73,7 +75,7 @@ final class LedgerTables {
                     .dataSource(asMigrationUser ? migrations.get() : database)
                     .createTables(all);
         } catch (SQLException | LedgerException e) {
-            LOG.warn("the ledger's tables cannot be created before the migrations", e);
+            LOG.warn("the ledger's tables cannot be created before the migrations", SafeText.thrown(e));
         }
     }
 

@@ -1,8 +1,6 @@
 package org.tallystick.spring;
 
-import java.lang.reflect.Method;
 import java.util.Optional;
-import javax.sql.DataSource;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
@@ -14,8 +12,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 import org.tallystick.api.Ledger;
 
 /** Creates the ledger's tables before whatever may refer to them at the start: migrations, scripts, and JPA's validation. */
@@ -31,32 +27,14 @@ final class MigrationHooks {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
-                if (isA(bean, LIQUIBASE)) {
-                    context.getBean(LedgerTables.class).create(dataSourceOf(bean));
-                } else if (isA(bean, JPA) || (isA(bean, SCRIPTS) && hasSchemaScript(context))) {
+                if (HostBeans.isA(bean, LIQUIBASE)) {
+                    context.getBean(LedgerTables.class).create(HostBeans.dataSourceOf(bean));
+                } else if (HostBeans.isA(bean, JPA) || (HostBeans.isA(bean, SCRIPTS) && hasSchemaScript(context))) {
                     context.getBean(LedgerTables.class).create(Optional.empty());
                 }
                 return bean;
             }
         };
-    }
-
-    /** By name, as the host may lack the class. */
-    private static boolean isA(Object bean, String className) {
-        for (Class<?> type = bean.getClass(); type != null; type = type.getSuperclass()) {
-            if (type.getName().equals(className)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The result of a bean's {@code getDataSource()}, if it has that method. */
-    static Optional<DataSource> dataSourceOf(Object bean) {
-        Method getter = ClassUtils.getMethodIfAvailable(bean.getClass(), "getDataSource");
-        return getter != null && ReflectionUtils.invokeMethod(getter, bean) instanceof DataSource source
-                ? Optional.of(source)
-                : Optional.empty();
     }
 
     /** Every application with JDBC has the bean for scripts; one without scripts can start while its database is away. */

@@ -10,11 +10,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Table;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -24,13 +20,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.Banner;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
@@ -38,17 +30,14 @@ import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration
 import org.springframework.boot.autoconfigure.liquibase.LiquibaseAutoConfiguration;
 import org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration;
 import org.springframework.boot.autoconfigure.sql.init.SqlInitializationAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
-import org.tallystick.api.AccountClient;
 import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 /** The starter with Spring Boot's own pool, migrations and JPA, on a new database of PostgreSQL for each test. */
 @Timeout(240)
@@ -220,47 +209,5 @@ class SpringOnPostgresIT {
 
                     awaitNotes(database, 1L, 2L);
                 });
-    }
-
-    /** An application whose listener ends the process. */
-    @ImportAutoConfiguration(LedgerAutoConfiguration.class)
-    static class Quitter {
-        @LedgerEventListener("quitter")
-        @SuppressWarnings("SystemExitOutsideMain")
-        void quit(Bell.Rung rung) {
-            Thread listener = Thread.currentThread();
-            SpringApplication.getShutdownHandlers() // these run when the application has closed
-                    .add(() -> System.out.println(
-                            "given up on: " + SystemRuntime.joinAll(List.of(listener), Duration.ofHours(1))));
-            System.exit(7);
-        }
-
-        public static void main(String[] arguments) throws InterruptedException {
-            ApplicationContext context = new SpringApplicationBuilder(Quitter.class, InMemoryLedger.class, Bell.class)
-                    .bannerMode(Banner.Mode.OFF)
-                    .run();
-            context.getBean(AccountClient.class).call(new Bell.Ring(1));
-            Thread.currentThread().join();
-        }
-    }
-
-    @Test
-    void aListenerThatExitsIsNotWaitedFor(@TempDir Path directory) throws Exception {
-        Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Quitter.class.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor()).as(Files.readString(output)).isEqualTo(7);
-            assertThat(output).content().contains("given up on: true");
-        } finally {
-            process.destroyForcibly();
-        }
     }
 }

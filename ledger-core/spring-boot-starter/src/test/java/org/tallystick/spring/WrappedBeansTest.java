@@ -9,6 +9,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -33,13 +34,17 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Projection;
 import org.tallystick.contract.Contract;
+import org.tallystick.model.ContractId;
 import org.tallystick.node.SettingException;
 
 /** Whatever Spring wraps round a listener or a contract, no event is lost or handled twice. */
@@ -93,6 +98,32 @@ class WrappedBeansTest {
                     ring(context, 1, 2);
 
                     awaitNotes(database, 1L, 2L);
+                });
+    }
+
+    /** Reads a list within its transaction. */
+    record Reader(JdbcTemplate sql, Ledger ledger) {
+        @LedgerEventListener("reader")
+        void note(Bell.Rung rung) {
+            sql.update("insert into notes values (?)", rung.number());
+            ledger.service(Projection.class)
+                    .orElseThrow()
+                    .list(new Projection.Selection(
+                            new ContractId("bell"), "Rung", List.of(), Optional.empty(), false, Optional.empty(), 1));
+        }
+    }
+
+    @Test
+    void aListThroughATransactionAwareProxyUndoesNothingOfItsCaller() {
+        DataSource proxy = new TransactionAwareDataSourceProxy(database);
+        Hosts.inMemory()
+                .withBean(DataSource.class, () -> proxy)
+                .withBean(JdbcTemplate.class, proxy)
+                .withBean(Reader.class)
+                .run(context -> {
+                    ring(context, 1);
+
+                    awaitNotes(database, 1L);
                 });
     }
 

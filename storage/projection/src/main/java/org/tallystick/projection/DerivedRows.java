@@ -49,29 +49,38 @@ final class DerivedRows {
             return;
         }
         sql.begin();
-        for (Reference reference : references) {
-            delete(reference, entries, sweep ? -1 : erased.height());
+        String ofErased = " from " + entries.name() + " e where e." + column(entries, "value.erasure")
+                + " is not null and e.block_height > " + (sweep ? -1 : erased.height());
+        if (sweep || exists(ofErased)) { // a sweep also shows a wrong name before the first erasure
+            String id = "e." + column(entries, "key");
+            String collation = sql.isPostgres() ? " collate \"default\"" : ""; // so that the host's own applies
+            String commitments = "select " + id + collation + ofErased + " union all select upper(" + id + ")"
+                    + collation + ofErased;
+            for (Reference reference : references) {
+                delete(reference, commitments);
+            }
         }
         sql.commit();
         erased = mark;
         runsUntilSweep = sweep ? RUNS_BETWEEN_SWEEPS : runsUntilSweep;
     }
 
-    private void delete(Reference reference, SqlTable entries, long above) throws SQLException {
-        String id = entries.columnOf(entries.fieldsAt("key").get(0)).orElseThrow();
-        String erasure =
-                entries.columnOf(entries.fieldsAt("value.erasure").get(0)).orElseThrow();
-        String ofErased =
-                " from " + entries.name() + " e where e." + erasure + " is not null and e.block_height > " + above;
-        String collation = sql.isPostgres() ? " collate \"default\"" : ""; // so that the host's own applies
-        String rows = " from " + reference.table() + " where " + reference.column() + " in (select e." + id + collation
-                + ofErased + " union all select upper(e." + id + ")" + collation + ofErased + ")";
+    private static String column(SqlTable table, String path) {
+        return table.columnOf(table.fieldsAt(path).get(0)).orElseThrow();
+    }
+
+    private void delete(Reference reference, String commitments) throws SQLException {
+        String rows = " from " + reference.table() + " where " + reference.column() + " in (" + commitments + ")";
         sql.execute("delete" + rows);
-        if (!sql.query("select 1" + rows + " limit 1", row -> true).isEmpty()) {
+        if (exists(rows)) {
             throw new SQLException(
                     "rows of erased attachments stay in " + reference.table()
                             + "; remove the trigger or rule that keeps them",
                     SqlSession.MISMATCH);
         }
+    }
+
+    private boolean exists(String fromAndWhere) throws SQLException {
+        return !sql.query("select 1" + fromAndWhere + " limit 1", row -> true).isEmpty();
     }
 }

@@ -126,8 +126,7 @@ final class SqlPosition {
      * <p>A database that is merely ahead proves nothing: the node may catch up, or share it with a faster node. The proof is
      * another block at some height; or that the only validator, which no node can be ahead of, lacks a block that it wrote.
      */
-    OptionalLong lastHeightBeforeLoss(Mark mark) throws SQLException {
-        long head = ledger.head().height();
+    OptionalLong lastHeightBeforeLoss(Mark mark, long head) throws SQLException {
         Optional<LoggedBlock> last = loggedUpTo(head);
         if (last.isPresent() && isLost(last.get())) {
             return OptionalLong.of(lastCommonBelow(last.get().height()));

@@ -321,7 +321,7 @@ public final class SqlProjection implements Projection {
                 stuck.abort(Runnable::run);
             }
         } catch (SQLException e) {
-            LOG.debug("the connection cannot be aborted", e);
+            LOG.debug("the connection cannot be aborted", SafeText.thrown(e));
         }
         runtime.close();
     }

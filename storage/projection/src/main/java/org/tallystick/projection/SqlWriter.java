@@ -117,19 +117,21 @@ final class SqlWriter {
     }
 
     private Mark advance(Mark from) throws SQLException {
-        OptionalLong lastGood = position.lastHeightBeforeLoss(from);
+        // Read once: blocks that arrive meanwhile have not been compared with those of the database.
+        long head = ledger.head().height();
+        OptionalLong lastGood = position.lastHeightBeforeLoss(from, head);
         if (lastGood.isPresent()) {
             // A node that is cut off from the validators may be the one with the lost blocks.
-            return ledger.health().isRunning() ? writeEvents(rebuild(from, lastGood.getAsLong())) : from;
+            return ledger.health().isRunning() ? writeEvents(rebuild(from, lastGood.getAsLong()), head) : from;
         }
-        if (from.height() > ledger.head().height()) {
+        if (from.height() > head) {
             return from;
         }
         if (stepsUntilRetry-- <= 0) {
             rows.retryRejected();
             stepsUntilRetry = STEPS_BETWEEN_RETRIES;
         }
-        return writeEvents(writeState(from));
+        return writeEvents(writeState(from), head);
     }
 
     /** Removes the events of lost blocks, and reads the state again. */
@@ -223,19 +225,20 @@ final class SqlWriter {
         }
     }
 
-    private Mark writeEvents(Mark mark) throws SQLException {
+    private Mark writeEvents(Mark mark, long head) throws SQLException {
+        long last = Math.min(mark.height(), head);
         long done = mark.events();
         long skipped = mark.skipped();
         List<LoggedBlock> logged = new ArrayList<>();
         int receipts = 0;
-        while (done < mark.height() && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
+        while (done < last && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
             Optional<FinalBlock> block = ledger.block(done + 1).join();
             if (block.isPresent()) {
                 write(block.get());
                 receipts += block.get().receipts().size();
                 logged.add(new LoggedBlock(++done, block.get().hash()));
             } else {
-                long pruned = Math.min(ledger.firstKept() - 1, mark.height()) - done;
+                long pruned = Math.min(ledger.firstKept() - 1, last) - done;
                 if (pruned <= 0) {
                     throw new LedgerException("block " + (done + 1) + " cannot be read");
                 }

@@ -37,8 +37,6 @@ class PostgresProjectionIT extends ProjectionContract {
         for (String statement : List.of(
                 "create role town login password '" + postgres.source().getPassword() + "'",
                 "create database earnest template template0 locale_provider icu icu_locale 'nl-NL'",
-                "create database latin template template0 encoding 'LATIN1'",
-                "create database ascii template template0 encoding 'SQL_ASCII'",
                 "alter role town set default_transaction_isolation = 'serializable'",
                 "alter role town set timezone = 'Pacific/Chatham'")) {
             Town.sql(postgres.source(), statement);
@@ -92,6 +90,8 @@ class PostgresProjectionIT extends ProjectionContract {
 
     @Test
     void anEncodingThatCannotHoldEveryTextIsNamedAtOnce() throws Exception {
+        Town.sql(postgres.source(), "create database latin template template0 encoding 'LATIN1'");
+        Town.sql(postgres.source(), "create database ascii template template0 encoding 'SQL_ASCII'");
         try (Ledger ledger = Town.node(directory)
                 .service(SqlProjection.into(postgres.source("latin", "test")))
                 .open()) {
@@ -164,6 +164,23 @@ class PostgresProjectionIT extends ProjectionContract {
                         .hasSize(Math.min(order, 3));
             }
             assertThat(Town.sql(pooled, "show statement_timeout")).containsExactly("0");
+        }
+    }
+
+    @Test
+    void twoWritersShareANewDatabase() throws Exception {
+        try (Ledger ledger = open();
+                SqlProjection second = SqlProjection.into(source())) {
+            second.start(ledger);
+            for (int order = 1; order <= 20; order++) {
+                Town.call(ledger, Town.grant(order, 1, ""));
+            }
+
+            inStep(ledger);
+            await().atMost(PATIENCE).until(() -> second.lag().blocks() == 0);
+            assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(20);
+            assertThat(sql("select sql_name from ledger_names where table_name = ''"))
+                    .noneMatch(table -> table.endsWith("_2"));
         }
     }
 

@@ -326,6 +326,36 @@ abstract class ProjectionContract {
         }
     }
 
+    @Test
+    void aNodeThatHasOvertakenALostHistoryFindsWhereTheyPartAndKeepsOlderEvents() throws Exception {
+        Path backup = directory.resolve("backup");
+        Genesis genesis;
+        try (Ledger ledger = open()) {
+            genesis = ledger.genesis();
+            IntStream.range(0, 3).forEach(order -> call(ledger, grant(order, 1, "kept")));
+            ledger.operations().backup(backup).join();
+            IntStream.range(3, 8).forEach(order -> call(ledger, grant(order, 1, "lost")));
+            inStep(ledger);
+        }
+        sql("create table remarks (event bytea primary key references ledger_grants_given_events on delete cascade)");
+        sql("insert into remarks select row_key from ledger_grants_given_events");
+        Path restored = restore(backup, genesis);
+        try (Ledger ledger = Town.node(restored).open()) {
+            IntStream.range(10, 17).forEach(order -> call(ledger, grant(order, 1, "new")));
+        }
+
+        try (Ledger ledger =
+                Town.node(restored).service(SqlProjection.into(source())).open()) {
+            inStep(ledger);
+        }
+
+        for (String table : List.of("ledger_grants_given", "ledger_grants_given_events")) {
+            assertThat(sql("select note, count(*) from " + table + " group by note order by note"))
+                    .containsExactly("kept 3", "new 7");
+        }
+        assertThat(sql("select 1 from remarks")).hasSize(3);
+    }
+
     static Hash deposit(Ledger ledger) {
         DataClass benefits = new DataClass("Town hall", "benefits");
         Town.decide(ledger, new SetClass(benefits, 30, List.of(ledger.nodeId().key())));

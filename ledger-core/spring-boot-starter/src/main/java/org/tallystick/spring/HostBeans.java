@@ -1,0 +1,51 @@
+package org.tallystick.spring;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Inspects beans by the names of their classes and methods, as the host may lack the libraries that have them. */
+final class HostBeans {
+    private static final String TRANSACTION_AWARE =
+            "org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy";
+
+    private HostBeans() {}
+
+    /** Whether a bean's class or one of its superclasses has a name. */
+    static boolean isA(Object bean, String className) {
+        for (Class<?> type = bean.getClass(); type != null; type = type.getSuperclass()) {
+            if (type.getName().equals(className)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The result of a bean's {@code getDataSource()}, if it has that method. */
+    static Optional<DataSource> dataSourceOf(Object bean) {
+        return dataSource(bean, "getDataSource");
+    }
+
+    /**
+     * The data source behind a proxy that hands out the connection of the caller's transaction. Transactions are bound to that
+     * one, and a list that is read through it ends no transaction of its caller.
+     */
+    static DataSource withoutTransactionProxy(DataSource source) {
+        return isA(source, TRANSACTION_AWARE)
+                ? dataSource(source, "getTargetDataSource").orElse(source)
+                : source;
+    }
+
+    private static Optional<DataSource> dataSource(Object bean, String getterName) {
+        Method getter = ClassUtils.getMethodIfAvailable(bean.getClass(), getterName);
+        if (getter == null) {
+            return Optional.empty();
+        }
+        ReflectionUtils.makeAccessible(getter);
+        return ReflectionUtils.invokeMethod(getter, bean) instanceof DataSource source
+                ? Optional.of(source)
+                : Optional.empty();
+    }
+}
