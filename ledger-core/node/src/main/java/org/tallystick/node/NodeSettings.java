@@ -36,6 +36,7 @@ import org.tallystick.crypto.JdkProvider;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -238,6 +239,13 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         InetSocketAddress local = read(Setting.GATEWAY_LISTEN, NodeSettings::address);
         HttpGateway gateway = HttpGateway.listen(local.getHostString(), local.getPort());
         each(Setting.GATEWAY_ADDRESSES, text -> gateway.address(URI.create(text)));
+        GatewayLimits preset = GatewayLimits.DEFAULT;
+        int connections = read(
+                Setting.GATEWAY_CONNECTIONS,
+                text -> new GatewayLimits(Integer.parseInt(text), preset.workMillis(), preset.timeout()).connections());
+        read(
+                Setting.GATEWAY_WORK_MILLIS,
+                text -> gateway.limits(new GatewayLimits(connections, Integer.parseInt(text), preset.timeout())));
         each(Setting.GATEWAY_PROXIES, gateway::trustedProxy);
         each(Setting.GATEWAY_ORIGINS, text -> gateway.allowOrigin(URI.create(text)));
         each(Setting.GATEWAY_READERS, text -> gateway.reader(AccountId.fromHex(text)));

@@ -27,6 +27,8 @@ public enum Setting {
     GATEWAY_PASSWORD_FILE("passphrase", "The file with the password of that key store"),
     GATEWAY_PUBLIC("", "Scopes that need no sign-in, such as metrics, or all"),
     GATEWAY_READERS("", "Ids of accounts that may read everything"),
+    GATEWAY_CONNECTIONS("1000", "The connections that the gateway keeps open; half of them may be streams"),
+    GATEWAY_WORK_MILLIS("100", "The milliseconds of work a second that the gateway does for one client"),
     GATEWAY_PROXIES("", "IP addresses or ranges of reverse proxies whose X-Forwarded-For names the client"),
     GATEWAY_ORIGINS("", "https://HOST of other sites whose pages may call the gateway");
 

@@ -155,12 +155,12 @@ class StarterTest {
                         "name",
                         "tallystick." + one.key(),
                         "type",
-                        one.key().matches("peers|recoveries|gateway.*(s|public)")
+                        one.key().matches("peers|recoveries|gateway\\.(addresses|readers|proxies|origins|public)")
                                 ? "java.util.List<java.lang.String>"
                                 : "java.lang."
                                         + (one.preset().matches("true|false")
                                                 ? "Boolean"
-                                                : one.preset().equals("0") ? "Long" : "String"),
+                                                : one.preset().matches("[0-9]+") ? "Long" : "String"),
                         "defaultValue",
                         one.preset().isEmpty() ? null : one.preset(),
                         "description",

@@ -17,8 +17,7 @@ final class Dispatcher {
     /** What a transaction costs that has not become final: the node has checked its signatures for nothing. */
     private static final double FUTILE_TRANSACTION_MILLIS = 5;
 
-    private static final double REQUEST_BYTES_A_MILLI = 16_000;
-    private static final double ANSWER_BYTES_A_MILLI = 64_000;
+    private static final double BYTES_A_MILLI = 64_000;
 
     private final List<Route> routes = new ArrayList<>();
     private final Map<Route.Worker, FairWorker> workers = new EnumMap<>(Route.Worker.class);
@@ -41,7 +40,8 @@ final class Dispatcher {
             }
         }
         this.budgets = budgets;
-        this.readers = new Readers(ledger, settings, runtime::nanoTime, workers.get(Route.Worker.READERS));
+        FairWorker checks = new FairWorker("readers", runtime, budgets, Readers.MAX_CHECK_MILLIS);
+        this.readers = new Readers(ledger, settings, runtime::nanoTime, checks);
         routes.addAll(new TransactionRoutes(ledger, budgets, readers).routes());
         routes.addAll(new NodeRoutes(ledger).routes());
         routes.addAll(new ChainRoutes(ledger).routes());
@@ -100,9 +100,9 @@ final class Dispatcher {
         if (request.madeFinal && request.size <= GatewayPlaces.FREE_BYTES) {
             return;
         }
-        double millis = (request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1)
-                + request.size / REQUEST_BYTES_A_MILLI
-                + (answer instanceof HttpAnswer whole ? whole.body().size() / ANSWER_BYTES_A_MILLI : 0);
+        long bytes = (long) request.size
+                + (answer instanceof HttpAnswer whole ? whole.body().size() : 0);
+        double millis = (request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1) + bytes / BYTES_A_MILLI;
         if (request.hadBudget) {
             budgets.charge(request.payer, millis);
         } else {
@@ -111,7 +111,7 @@ final class Dispatcher {
     }
 
     private Route route(GatewayRequest request) {
-        if (request.method.equals("OPTIONS") || files.has(request.path)) {
+        if (request.method.equals("OPTIONS") || (request.method.equals("GET") && files.has(request.path))) {
             request.scope = Route.PUBLIC;
             return Route.of(
                     "getFile GET /",
@@ -144,9 +144,11 @@ final class Dispatcher {
     /** Answers a request that was admitted and has arrived whole. */
     void work(Route route, GatewayRequest request) {
         Supplier<Object> step = () -> handle(route, request);
-        CompletableFuture<Object> handled = route.worker() == Route.Worker.NONE
+        boolean isLarge = request.size > GatewayPlaces.FREE_BYTES;
+        Route.Worker worker = route.worker() == Route.Worker.NONE && isLarge ? Route.Worker.BODIES : route.worker();
+        CompletableFuture<Object> handled = worker == Route.Worker.NONE
                 ? CompletableFuture.supplyAsync(step, Runnable::run)
-                : request.queue(workers.get(route.worker()), request.payer, step);
+                : request.queue(workers.get(worker), request.payer, step);
         // What waits for the node must not keep the request in memory after its client has gone.
         AtomicReference<CompletableFuture<Object>> waiting = new AtomicReference<>(request.answer);
         request.answer.whenComplete((answer, fault) -> waiting.set(null));

@@ -21,6 +21,7 @@ final class FairWorker {
 
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
+    private final double maxChargeMillis;
     private final Executor thread;
     private final PayerTree<Job<?>> paid = new PayerTree<>(); // guarded by this, as what follows
     private final PayerTree<Job<?>> unpaid = new PayerTree<>();
@@ -42,6 +43,12 @@ final class FairWorker {
     }
 
     FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets) {
+        this(name, runtime, budgets, Double.POSITIVE_INFINITY);
+    }
+
+    /** For jobs whose cost a client cannot choose, so that it does not pay for a slow machine. */
+    FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets, double maxChargeMillis) {
+        this.maxChargeMillis = maxChargeMillis;
         this.runtime = runtime;
         this.budgets = budgets;
         this.thread = runtime.serial(name);
@@ -100,7 +107,7 @@ final class FairWorker {
         CompletableFuture.supplyAsync(job.work, Runnable::run).whenComplete((value, fault) -> {
             long nanos = runtime.nanoTime() - began;
             if (hasBudget) {
-                budgets.charge(job.payer, nanos / 1e6);
+                budgets.charge(job.payer, Math.min(nanos / 1e6, maxChargeMillis));
             } else {
                 restAfter(nanos);
             }

@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.model.AccountId;
 
 /**
@@ -51,5 +52,11 @@ record GatewayPayer(Tier tier, List<String> path) {
     /** An account that is a group by itself. Only the operator or the governors may cause that. */
     static GatewayPayer alone(Tier tier, AccountId account) {
         return new GatewayPayer(tier, List.of("only " + account, "account " + account));
+    }
+
+    /** The same payer inside one more group, which is wider than its others. */
+    GatewayPayer within(String group) {
+        return new GatewayPayer(
+                tier, Stream.concat(Stream.of(group), path.stream()).toList());
     }
 }

@@ -56,7 +56,7 @@ final class GatewayPlaces {
             connections.displace(connections.held.oldestOfLargest());
         }
         Lease lease = new Lease(abort);
-        lease.moveTo(address);
+        lease.arriveFrom(address);
         channel.closeFuture().addListener(closed -> lease.end());
         return lease;
     }
@@ -73,18 +73,40 @@ final class GatewayPlaces {
     final class Lease {
         private final Runnable abort;
         private GatewayPayer payer;
+        private boolean arriving;
         private boolean ended;
 
         private Lease(Runnable abort) {
             this.abort = abort;
         }
 
+        /**
+         * Marks the connection as one whose payer is not known yet. Such connections are a group of their own in the anonymous
+         * tier, so a governor has time to sign in even from an address whose other connections are being displaced.
+         */
+        void arriveFrom(GatewayPayer address) {
+            place(address, true);
+        }
+
+        /** Ends the arrival of a connection that has shown no better payer than its address. */
+        void settle() {
+            if (arriving) {
+                moveTo(payer);
+            }
+        }
+
         /** Makes the connection the newest of a payer, who also pays for what it takes from now on. */
         void moveTo(GatewayPayer next) {
+            place(next, false);
+        }
+
+        private void place(GatewayPayer next, boolean isArriving) {
             synchronized (GatewayPlaces.this) {
                 payer = next;
+                arriving = isArriving;
                 if (!ended) {
-                    connections.held.put(this, payer, 1);
+                    String group = isArriving ? "arriving" : "settled";
+                    connections.held.put(this, next.tier() == Tier.ANONYMOUS ? next.within(group) : next, 1);
                 }
             }
         }

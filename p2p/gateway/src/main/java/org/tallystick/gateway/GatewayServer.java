@@ -38,6 +38,8 @@ final class GatewayServer {
     /** The kernel holds this much, or twice as much, for each client that does not read. */
     private static final int SOCKET_BUFFER = 64 << 10;
 
+    private static final double MAX_HANDSHAKE_STEP_MILLIS = 5;
+
     final HttpGateway.GatewaySettings settings;
     final Ledger ledger;
     final NodeRuntime runtime;
@@ -62,7 +64,7 @@ final class GatewayServer {
         this.budgets = new WorkBudgets(settings.limits().workMillis(), runtime::nanoTime);
         this.feed = new EventFeed(ledger, runtime, budgets);
         this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
-        this.handshakes = new FairWorker("handshakes", runtime, budgets);
+        this.handshakes = new FairWorker("handshakes", runtime, budgets, MAX_HANDSHAKE_STEP_MILLIS);
         this.dispatcher = new Dispatcher(ledger, settings, runtime, budgets, feed);
         this.loop = newLoop(body -> {
             thread = new FastThreadLocalThread(body, name + "/io");

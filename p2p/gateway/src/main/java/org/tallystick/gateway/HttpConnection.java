@@ -31,7 +31,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
     private static final int MAX_BODY = 4 << 20;
-    /** How late a client without budget is answered, and how long a client has to read a last answer. */
+    /** How long a new connection counts as arriving, how late a client without budget is answered, and how long a client has to
+     * read a last answer. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private enum Stage {
@@ -144,7 +145,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void begin(HttpRequest begun) {
         head = begun;
         GatewayPayer address = client();
-        lease.moveTo(address);
+        lease.arriveFrom(address);
         GatewayRequest asked = new GatewayRequest(head, server.addresses.admit(head), address);
         if (HttpUtil.getContentLength(head, 0L) > maxBody()) {
             throw tooLarge();
@@ -257,6 +258,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void answerWith(HttpProblem problem) {
+        lease.settle();
         server.places.refused(payer(), problem);
         send(problem.answer(), problem.status == 429 || !server.budgets.allows(payer()));
     }
@@ -319,6 +321,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         long elapsed = server.runtime.nanoTime() - (stage == Stage.STREAMING ? follower.progressAt : since);
         long timeouts = elapsed / timeout().toNanos();
+        if (route == null && stage != Stage.WORKING && elapsed >= PAUSE_NANOS) {
+            lease.settle();
+        }
         switch (stage) {
             case READING -> {
                 if (timeouts >= 1) {

@@ -15,19 +15,15 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.EncodedTransaction;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.GatewayPayer.Tier;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
@@ -37,6 +33,9 @@ import org.tallystick.model.TransactionSignature;
  * Thread-safe.
  */
 final class Readers {
+    /** The most that a check is charged. Longer ones have waited for the node, behind the queries of other payers. */
+    static final double MAX_CHECK_MILLIS = 1;
+
     private static final int MAX_SESSIONS = 2_000;
     private static final int MAX_SCOPES_A_SESSION = 16;
     private static final int MAX_SCOPE = 64;
@@ -51,8 +50,6 @@ final class Readers {
     /** The keys of the sessions. When they are too many, the payer that has most loses one. */
     private final PayerTree<String> owners = new PayerTree<>();
 
-    private Governors governors; // only on the worker
-
     /**
      * A statement whose signatures are good.
      *
@@ -63,8 +60,6 @@ final class Readers {
 
     /** @param payer empty for an account that costs nothing to make, for which its address pays */
     private record Decision(long at, AccountId account, boolean entitled, Optional<GatewayPayer> payer) {}
-
-    private record Governors(Hash block, Set<AccountId> accounts) {}
 
     Readers(Ledger ledger, HttpGateway.GatewaySettings settings, LongSupplier nanoTime, FairWorker worker) {
         this.ledger = ledger;
@@ -217,47 +212,25 @@ final class Readers {
     }
 
     /**
-     * Whether a transaction is a governor's call to the governance, or a stop by an account that may ask for it, and is signed by
-     * that account. Such a one is submitted also for a client without budget.
+     * Whether the ledger has reserved room for a transaction, as for a stop or a governor's vote, and its sender has signed it.
+     * Such a one is submitted also for a client without budget.
      */
     CompletableFuture<Boolean> isUrgent(EncodedTransaction signed, GatewayRequest request) {
         Transaction body = signed.transaction().body();
         List<TransactionSignature> signatures = signed.transaction().witnesses();
-        boolean governs = body.contract().equals(GovernanceContract.ID);
-        if (!governs && !body.contract().equals(AccessContract.ID)) {
-            return CompletableFuture.completedFuture(false);
-        }
         return request.queue(
                 worker,
                 request.payer,
-                () -> (governs ? isGovernor(body.sender()) : isStopOfStopper(body))
+                () -> ledger.payerOf(body).isReserved()
                         && areKeysOf(body.sender(), signatures)
                         && areValid(signatures, TransactionCodec.signingMessage(ledger.chainId(), signed.id())));
     }
 
-    private boolean isStopOfStopper(Transaction body) {
-        Optional<ContractRecords> access = ledger.records(AccessContract.ID);
-        try {
-            return access.isPresent()
-                    && access.get().call(body.call()) instanceof AccessContract.Stop stop
-                    && hasRole(
-                            body.sender(), AccessContract.STOPPER, stop.veto().organisation());
-        } catch (MalformedException e) {
-            return false;
-        }
-    }
-
     private boolean isGovernor(AccountId account) {
-        Hash block = ledger.head().hash();
-        if (governors == null || !governors.block().equals(block)) {
-            governors = new Governors(
-                    block,
-                    ledger.governance().status().join().stream()
-                            .flatMap(status -> status.governance().governors().stream())
-                            .map(governor -> governor.account())
-                            .collect(Collectors.toSet()));
-        }
-        return governors.accounts().contains(account);
+        return ledger.config()
+                .governance()
+                .flatMap(governance -> governance.find(account))
+                .isPresent();
     }
 
     private boolean hasRole(AccountId account, String role, String scope) {

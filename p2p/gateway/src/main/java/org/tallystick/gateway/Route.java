@@ -37,7 +37,8 @@ record Route(
     enum Worker {
         /** The handler does not block. */
         NONE,
-        READERS,
+        /** For a handler that does not block, when it has a large body to parse. */
+        BODIES,
         BLOCKS,
         QUERIES,
         LISTS,

@@ -220,7 +220,7 @@ class GatewayApiTest extends GatewayFixture {
     }
 
     @Test
-    void servesTls() throws Exception {
+    void servesTlsAlsoToAnAddressWithoutBudget() throws Exception {
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         new ProcessBuilder(Stream.concat(
@@ -240,8 +240,15 @@ class GatewayApiTest extends GatewayFixture {
         assertThatThrownBy(() -> gateway.tls(directory.resolve("tls.p12"), "wrong".toCharArray()))
                 .hasMessageContaining("password");
         gateway.tls(directory.resolve("tls.p12"), "secret".toCharArray());
+        gateway.limits(new GatewayLimits(100, 1, Duration.ofSeconds(60))).publicScope("");
         open();
+        String governor = token;
+        token = null;
         assertThat(gateway.uri()).hasScheme("https");
+        await().atMost(Duration.ofSeconds(90))
+                .until(() -> post("/v1/contracts/grants/queries/Endless", "{}").statusCode() == 429);
+        token = governor; // on a new connection, from the address without budget
+        http = HttpClient.newBuilder().sslContext(client).build();
         assertThat(outcome(get("/v1/status"))).isEqualTo("200");
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Metrics;
@@ -28,9 +29,11 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Transaction;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
@@ -163,6 +166,8 @@ class GatewaySharesTest extends GatewayFixture {
             Socket unfinished = from(HOSTILE, postOf("/v1/transactions", "", 290_000, "x".repeat(200_000)));
             assertThat(statusLeftOpen(unfinished)).isEqualTo("401");
         }
+        Socket toAFile = from(HOSTILE, postOf("/tallystick.js", "", 290_000, "x".repeat(200_000)));
+        assertThat(statusLeftOpen(toAFile)).isEqualTo("404");
         assertThat(figure("places", "bytes")).isZero();
         assertThat(status(from(HOSTILE, postOf("/v1/transactions", "Expect: 100-continue\n", 290_000, ""))))
                 .isEqualTo("401");
@@ -216,6 +221,37 @@ class GatewaySharesTest extends GatewayFixture {
                 .isEqualTo("200");
         assertThat(figure("displaced_total", "streams", "anonymous")).isEqualTo(2);
         assertThat(figure("places", "streams", "reserved")).isEqualTo(1);
+    }
+
+    private String streamOf(PrivateKey key) {
+        String statement = statement(gateway.uri(), Town.id(key), 300, key);
+        return STREAM.replace("\n\n", "\nAuthorization: Bearer " + statement + "\n\n");
+    }
+
+    @Test
+    void theAccountsOfAnOrganisationHaveOneShareAndItsStopperHasReservedRoom() throws Exception {
+        gateway.limits(new GatewayLimits(10, 100_000, NEVER)).publicScope("");
+        open(Town.node(directory, Genesis.Builder::closedNetwork));
+        List<Call<?>> calls = new ArrayList<>(List.of(new MembersContract.AdmitOrganisation("delft")));
+        for (int account = 20; account <= 26; account++) {
+            calls.add(new MembersContract.AdmitAccount("delft", Town.id(Town.key(account))));
+        }
+        calls.add(new MembersContract.AdmitAccount("Town hall", Town.id(FAMILY)));
+        calls.add(new AccessContract.Grant(
+                new AccessContract.Holder(AccessContract.STOPPER, Town.id(Town.key(26)), "delft"),
+                AccessContract.Terms.UNLIMITED));
+        Town.decide(ledger, calls.toArray(Call<?>[]::new));
+        for (int account = 20; account < 25; account++) {
+            assertThat(statusLeftOpen(from("127." + account + ".0.1", streamOf(Town.key(account)))))
+                    .isEqualTo("200");
+        }
+        assertThat(status(from("127.25.0.1", streamOf(Town.key(25))))).isEqualTo("503");
+        assertThat(Stream.of(FAMILY, Town.key(26), Town.key(99)))
+                .as("another organisation, the stopper, and an account that is not admitted")
+                .allSatisfy(key ->
+                        assertThat(statusLeftOpen(from(HOSTILE, streamOf(key)))).isEqualTo("200"));
+        assertThat(Stream.of("member", "reserved", "anonymous").map(tier -> figure("places", "streams", tier)))
+                .containsExactly(3L, 1L, 1L);
     }
 
     @Test

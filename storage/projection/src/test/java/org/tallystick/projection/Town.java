@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.tallystick.api.CallResult;
@@ -60,6 +61,11 @@ public final class Town {
     }
 
     public static LedgerBuilder node(Path directory, Contract<?>... more) {
+        return node(directory, genesis -> genesis, more);
+    }
+
+    /** The same with a change to the genesis. */
+    public static LedgerBuilder node(Path directory, UnaryOperator<Genesis.Builder> change, Contract<?>... more) {
         Identity identity = Identity.of(key(10), Optional.of(key(11)));
         List<Governor> governors = Stream.of(
                         new Governor("Municipality", id(MUNICIPALITY), key(12).publicKey()),
@@ -78,7 +84,7 @@ public final class Town {
             genesis.contract(contract.ref());
             builder.contract(contract);
         });
-        return builder.genesis(genesis.build())
+        return builder.genesis(change.apply(genesis).build())
                 .identity(identity)
                 .storage(RocksDbStorage.at(directory.resolve("store")))
                 .transport(new NoTransport())
