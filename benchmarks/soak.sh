@@ -1,5 +1,5 @@
 #!/bin/sh
-# What a node bears: sh benchmarks/soak.sh kills|flips|disk|import|join --dir DIR, or erasure|attachments; --help tells more.
+# What a node bears: sh benchmarks/soak.sh kills|flips|disk|import|join --dir DIR, or erasure|attachments|hostile; --help tells more.
 # SOAK_JVM sets other flags for Java.
 set -eu
 module=benchmarks

@@ -1,5 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
+import org.tallystick.benchmarks.soak.hostile.HostileSoak;
 import picocli.CommandLine;
 
 /** What a node bears; see the subcommands. */
@@ -14,7 +15,8 @@ import picocli.CommandLine;
             Imports.class,
             Joins.class,
             Erasures.class,
-            AttachmentSpeed.class
+            AttachmentSpeed.class,
+            HostileSoak.class
         })
 final class Soak {
     private Soak() {}

@@ -1,0 +1,200 @@
+package org.tallystick.benchmarks.soak.hostile;
+
+import static org.tallystick.benchmarks.soak.hostile.Participant.accountOf;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
+import org.tallystick.codec.JsonText;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Signer;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.projection.Grants;
+import org.tallystick.schema.ValueJson;
+import org.tallystick.storage.rocksdb.RocksDbOptions;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+
+/**
+ * A closed network of four organisations in this process, on RocksDB and real sockets. Each has a gateway with the default limits
+ * and every scope public, which gives clients without keys the most to attack.
+ */
+final class Consortium implements AutoCloseable {
+    static final Quota HOSTILE_QUOTA = new Quota(32 << 20, 4 << 20);
+
+    /** The least that RocksDB accepts, so that its logs blur the size of the store little. */
+    private static final long WRITE_BUFFER = 4 << 20;
+
+    private static final int CALLS_A_PROPOSAL = 13;
+
+    final List<Participant> honest =
+            Stream.of("assen", "breda", "cuijk").map(Participant::named).toList();
+    /** The honest organisation whose gateway is attacked. */
+    final Participant victim = honest.get(0);
+
+    final Participant hostile = Participant.named("delft");
+
+    private final Path directory;
+    private final Map<String, Ledger> nodes = new HashMap<>();
+
+    Consortium(Path directory) {
+        this.directory = directory;
+    }
+
+    private List<Participant> all() {
+        return Stream.concat(honest.stream(), Stream.of(hostile)).toList();
+    }
+
+    /** Opens the nodes, admits all accounts, and sets the hostile organisation's quota. */
+    void start() {
+        Genesis genesis = genesis();
+        List<InetSocketAddress> peers = new ArrayList<>();
+        for (Participant member : all()) {
+            Ledger node = Ledger.builder()
+                    .genesis(genesis)
+                    .identity(member.identity())
+                    .contract(new Grants())
+                    .engine(new BftEngine())
+                    .storage(RocksDbStorage.at(
+                            directory.resolve(member.name()),
+                            RocksDbOptions.defaults().withWriteBufferBytes(WRITE_BUFFER)))
+                    .transport(NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(peers)))
+                    .service(HttpGateway.listen("127.0.0.1", 0).publicScope(""))
+                    .open();
+            nodes.put(member.name(), node);
+            int port = Integer.parseInt(node.listenAddress().split(":")[1]);
+            peers.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        }
+        nodes.values().forEach(node -> node.ready().join());
+        List<Call<?>> calls = new ArrayList<>();
+        for (Participant member : all()) {
+            Stream.concat(member.staff().stream(), Stream.of(member.stopper()))
+                    .forEach(key -> calls.add(new MembersContract.AdmitAccount(member.name(), accountOf(key))));
+            calls.add(new AccessContract.Grant(
+                    new AccessContract.Holder(AccessContract.STOPPER, accountOf(member.stopper()), member.name()),
+                    AccessContract.Terms.UNLIMITED));
+        }
+        calls.add(new QuotaRecords.SetQuota(hostile.name(), Optional.of(HOSTILE_QUOTA)));
+        for (int from = 0; from < calls.size(); from += CALLS_A_PROPOSAL) {
+            decide(calls.subList(from, Math.min(calls.size(), from + CALLS_A_PROPOSAL)));
+        }
+    }
+
+    private Genesis genesis() {
+        List<Governor> governors = all().stream()
+                .map(member -> new Governor(
+                        member.name(),
+                        accountOf(member.governor()),
+                        Participant.key(member.name() + " recovery").publicKey()))
+                .sorted(Comparator.comparing(Governor::account))
+                .toList();
+        Genesis.Builder genesis = Genesis.builder("hostile", BftEngine.NAME, Instant.EPOCH)
+                .closedNetwork()
+                .governance(new Governance(governors, 3, 3))
+                .contract(TokenContract.ID, TokenContract.VERSION)
+                .contract(AccessContract.ID, AccessContract.VERSION)
+                .contract(new Grants().ref());
+        all().forEach(member -> genesis.validator(member.identity().validator(member.name())));
+        return genesis.build();
+    }
+
+    private void decide(List<Call<?>> calls) {
+        Ledger node = node(victim);
+        Hash proposal = node.account(victim.governor())
+                .call(new GovernanceContract.Propose(node.governance().proposal(calls.toArray(Call<?>[]::new))))
+                .join()
+                .resultOrThrow();
+        for (Participant other : honest.subList(1, honest.size())) {
+            node.account(other.governor())
+                    .call(new GovernanceContract.Approve(accountOf(victim.governor()), proposal))
+                    .join()
+                    .resultOrThrow();
+        }
+    }
+
+    Ledger node(Participant of) {
+        return nodes.get(of.name());
+    }
+
+    URI gateway(Participant of) {
+        return node(of).service(HttpGateway.class).orElseThrow().uri();
+    }
+
+    /** The header line with which a key signs in at a gateway, in the name of an account. */
+    String signIn(Participant at, AccountId account, Signer key) {
+        Ledger node = node(at);
+        Instant until = node.now().plusSeconds(500);
+        return "Authorization: Bearer "
+                + ReaderStatement.sign(node.chainId(), gateway(at), account, until, key)
+                        .token() + "\r\n";
+    }
+
+    /** A transaction that is valid for most of an hour. */
+    SignedTransaction sign(AccountId sender, Signer key, int lane, long sequence, Call<?> call) {
+        Ledger node = node(victim);
+        ContractRecords records = node.records(call.getClass());
+        Transaction body = Transaction.builder(node.chainId(), sender)
+                .place(lane, sequence)
+                .validUntil(node.now().plusSeconds(3_000))
+                .call(records.id(), records.encode(call))
+                .build();
+        return TransactionCodec.sign(body, List.of(key));
+    }
+
+    static String json(SignedTransaction signed) {
+        return JsonText.compact(Map.of(
+                "body",
+                TransactionCodec.encodeBody(signed.body()).toHex(),
+                "signatures",
+                signed.witnesses().stream().map(ValueJson::scalar).toList()));
+    }
+
+    /** The sum of those figures of the attacked gateway that have a name and some labels. */
+    long gatewayFigure(String name, String... labels) {
+        return (long) node(victim).operations().metrics().series().stream()
+                .filter(series -> series.family().equals("tallystick_gateway_" + name))
+                .filter(series -> series.labels().values().containsAll(List.of(labels)))
+                .mapToDouble(Metrics.Series::value)
+                .sum();
+    }
+
+    /** The size of all files of the attacked organisation's node. */
+    long diskBytes() throws IOException {
+        return ProcessUsage.directoryBytes(directory.resolve(victim.name()));
+    }
+
+    @Override
+    public void close() {
+        nodes.values().parallelStream().forEach(Ledger::close);
+    }
+}
