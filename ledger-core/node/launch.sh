@@ -20,8 +20,8 @@ for word in "$@"; do
 done
 
 if [ "$subcommand" = run ]; then
-    # Never add ExitOnOutOfMemoryError: one call or query that asks for a huge array would end every node.
-    tuning="-XX:MaxRAMPercentage=50"
+    # Else one call or query that asks for a huge array would end every node. Platforms set these in JAVA_TOOL_OPTIONS.
+    tuning="-XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
     trap '' HUP USR1 # also while Java starts
 else
     tuning="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"

@@ -66,8 +66,11 @@ public final class NodeLifecycle {
         Phase now = phase.get();
         while (now instanceof Phase.Running || now instanceof Phase.Starting) {
             if (phase.compareAndSet(now, new Phase.Failed(failure))) {
-                LOG.error("node {} has FAILED and left the network: {}", name, SafeText.line(failure.suggestion()));
-                onFailure.forEach(action -> action.accept(failure));
+                try {
+                    LOG.error("node {} has FAILED and left the network: {}", name, SafeText.line(failure.suggestion()));
+                } finally { // logging needs memory, which may be what is short
+                    onFailure.forEach(action -> action.accept(failure));
+                }
                 return;
             }
             now = phase.get();
@@ -76,7 +79,14 @@ public final class NodeLifecycle {
 
     /** Stops the node for something that was thrown. */
     public void fail(Throwable thrown) {
-        LOG.error("node {} stops after an unexpected error", name, SafeText.thrown(thrown));
+        try {
+            LOG.error("node {} stops after an unexpected error", name, SafeText.thrown(thrown));
+        } finally {
+            failFor(thrown);
+        }
+    }
+
+    private void failFor(Throwable thrown) {
         if (thrown instanceof StorageException storage) {
             if (storage.kind() == StorageException.Kind.CLOSED && !isAlive()) {
                 return;

@@ -204,8 +204,11 @@ public final class SystemRuntime implements NodeRuntime {
         try {
             task.run();
         } catch (Throwable e) {
-            LOG.error("a task failed on {}", Thread.currentThread().getName(), SafeText.thrown(e));
-            uncaught.uncaughtException(Thread.currentThread(), e);
+            try {
+                LOG.error("a task failed on {}", Thread.currentThread().getName(), SafeText.thrown(e));
+            } finally { // logging needs memory, which may be what is short
+                uncaught.uncaughtException(Thread.currentThread(), e);
+            }
         }
     }
 

@@ -42,6 +42,10 @@ import picocli.CommandLine.Parameters;
 final class FoundingCommands {
     private FoundingCommands() {}
 
+    private static void writeText(Path file, String text) throws IOException {
+        WholeFile.write(file, Bytes.utf8(text).toArray());
+    }
+
     @Command(name = "init", description = "Make a node's directory, its keys, and a card with the public ones.")
     static final class Init implements Local {
         @Parameters(paramLabel = "NAME", description = "Of the organisation.")
@@ -72,7 +76,7 @@ final class FoundingCommands {
                                     .publicKey()));
             Files.createDirectories(settings.path(Setting.CONTRACTS));
             if (!Files.exists(settings.file(Tallystick.FILE))) {
-                Files.writeString(
+                writeText(
                         settings.file(Tallystick.FILE),
                         Stream.of(Setting.values())
                                 .filter(one -> one != Setting.DIRECTORY)
@@ -83,7 +87,7 @@ final class FoundingCommands {
                                         + "\n")
                                 .collect(Collectors.joining("\n")));
             }
-            Files.writeString(file, JsonText.print(card.json()));
+            writeText(file, JsonText.print(card.json()));
             return new Reply(
                     Exit.OK,
                     "Send " + file

@@ -84,7 +84,7 @@ final class RecoverCommand implements Remote {
             }
             signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));
             RecoveryCertificate certificate = RecoveryCertificate.of(statement, List.copyOf(signatures));
-            Files.write(file, certificate.encode().toArray());
+            WholeFile.write(file, certificate.encode().toArray());
             return certificate;
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** What is rejected before a command does anything. */
@@ -48,6 +49,18 @@ class ArgumentsTest extends Terminal {
         environment.put("TALLYSTICK_PASSPHRASE_FILE", "/dev/null");
         isRejected(type("a", "init a"), "must be a regular file");
         assertThat(directory.resolve("a")).isEmptyDirectory();
+    }
+
+    @Test
+    void aFileIsReplacedWholeThroughItsLinkAndADeviceNever() throws Exception {
+        Path file = Files.writeString(directory.resolve("signatures"), "old");
+        Path seenByAReader = Files.createLink(directory.resolve("open"), file);
+
+        WholeFile.write(Files.createSymbolicLink(directory.resolve("link"), file), new byte[] {'n'});
+
+        assertThat(file).hasContent("n");
+        assertThat(seenByAReader).hasContent("old");
+        assertThatThrownBy(() -> WholeFile.write(directory, new byte[1])).hasMessageContaining("regular file");
     }
 
     @Test

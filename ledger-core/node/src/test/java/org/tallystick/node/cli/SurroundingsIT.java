@@ -64,7 +64,8 @@ class SurroundingsIT extends Terminal {
         ok("a", "init a --listen " + freeAddress());
         install("Notes", NOTES, "", "a");
         ok("a", "join genesis.json " + member("id", "a", "found towns a/card.json"));
-        Process node = start("a", shell("exec tallystick run <&- >/dev/full 2>&-"));
+        Process node = start(
+                "a", shell("JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError exec tallystick run <&- >/dev/full 2>&-"));
         ok("a", "status --wait --timeout 200");
 
         argumentsAreSignedAsTypedOrNotAtAll();
