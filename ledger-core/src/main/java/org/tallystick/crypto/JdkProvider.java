@@ -20,6 +20,8 @@ public enum JdkProvider {
     /** TLS. */
     JSSE("SunJSSE", "java.base");
 
+    private static final boolean HAS_LOGGING = hasLogging();
+
     private final String registered;
     private final String module;
 
@@ -35,14 +37,32 @@ public enum JdkProvider {
     /**
      * The provider, to be passed to {@code getInstance}.
      *
-     * @throws LedgerException when the JVM has no such provider; the message says how to add it
+     * @throws LedgerException when the JVM has no such provider, or lacks {@code java.logging}; the message says how to add it
      */
     public Provider get() {
+        requireLogging();
         if (held == null) {
             throw new LedgerException("the JDK's security provider " + registered + " is missing: add the module "
                     + module + " to the Java runtime, and the provider to its conf/security/java.security");
         }
         return held;
+    }
+
+    private static boolean hasLogging() {
+        try {
+            Class.forName("java.util.logging.Logger", false, JdkProvider.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
+    /** BouncyCastle and protobuf use the module, and would miss it with an error that names only a class. */
+    static void requireLogging() {
+        if (!HAS_LOGGING) {
+            throw new LedgerException(
+                    "the Java runtime lacks the module java.logging: add it to the --add-modules of jlink, or of java");
+        }
     }
 
     /** Random numbers for secrets, from the operating system where the JDK can read them there. */

@@ -21,6 +21,7 @@ public final class PrivateKey implements Signer {
     public static final int SEED_SIZE = Ed25519.SECRET_KEY_SIZE;
 
     static {
+        JdkProvider.requireLogging(); // a host makes or reads its keys before it opens a node
         // BouncyCastle leaves defaults to the thread that uses it first. One of a server's threads would keep them, and
         // with
         // them the classes of an application that was replaced.

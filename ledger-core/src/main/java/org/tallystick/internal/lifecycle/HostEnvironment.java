@@ -18,25 +18,20 @@ public final class HostEnvironment {
             new Library("org/objectweb/asm/", "ClassReader", "ASM 9.1", "asm.version"),
             new Library("org/rocksdb/", "RocksDB", "RocksDB 11.8.1", "rocksdb.version"));
 
-    /** What protobuf needs of the JDK. It would miss them only when the first peer connects, on a thread of the network. */
-    private static final List<String> MODULES = List.of("java.logging");
-
-    /** What the projection and its drivers need, and miss while the node opens. */
+    /** What BouncyCastle, protobuf, the projection and its drivers need of the JDK. */
     private static final Map<String, String> MODULES_BY_PACKAGE = Map.of(
-            "java/sql/", "java.sql",
-            "javax/sql/", "java.sql",
-            "javax/naming/", "java.naming",
-            "java/lang/management/", "java.management");
+            "java/util/logging/",
+            "java.logging",
+            "java/sql/",
+            "java.sql",
+            "javax/sql/",
+            "java.sql",
+            "javax/naming/",
+            "java.naming",
+            "java/lang/management/",
+            "java.management");
 
     private HostEnvironment() {}
-
-    private static void requireModules() {
-        for (String module : MODULES) {
-            if (ModuleLayer.boot().findModule(module).isEmpty()) {
-                throw new LedgerException(lackingModule(module));
-            }
-        }
-    }
 
     private static String lackingModule(String module) {
         return "the Java runtime lacks the module " + module + ": add it to the --add-modules of jlink, or of java";
@@ -44,7 +39,6 @@ public final class HostEnvironment {
 
     /** Opens something; throws {@link LedgerException} when the environment lacks something. */
     public static <T> T open(Supplier<T> opening) {
-        requireModules();
         List.of(JdkProvider.values()).forEach(JdkProvider::get);
         try {
             return opening.get();
