@@ -25,15 +25,17 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays pauses, 
     }
 
     private void look(Consumer<Health> listener, Health told) {
-        Health now = health.get();
+        Health now = told;
         try {
+            now = health.get();
             if (!now.equals(told)) {
                 listener.accept(now);
             }
         } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
             LOG.error("the health listener threw an exception", e);
         }
-        runtime.schedule(PACE, () -> callbacks.execute(() -> look(listener, now)));
+        Health seen = now;
+        runtime.schedule(PACE, () -> callbacks.execute(() -> look(listener, seen)));
     }
 
     /** See {@code Ledger.ready}; each caller gets a future of its own. */

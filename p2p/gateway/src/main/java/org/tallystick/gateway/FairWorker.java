@@ -70,15 +70,25 @@ final class FairWorker {
 
     private synchronized void wake() {
         if (!running) {
-            running = true;
             thread.execute(this::drain);
+            running = true; // only now, as memory may be short
         }
     }
 
     private void drain() {
-        for (Optional<Job<?>> job = next(); job.isPresent(); job = next()) {
-            run(job.get());
+        try {
+            for (Optional<Job<?>> job = next(); job.isPresent(); job = next()) {
+                run(job.get());
+            }
+        } catch (OutOfMemoryError e) { // a query of a contract can take the whole heap for a moment
+            startOver();
+            throw e;
         }
+    }
+
+    private synchronized void startOver() {
+        running = false;
+        wake();
     }
 
     private synchronized Optional<Job<?>> next() {

@@ -141,6 +141,11 @@ final class GatewayServer {
         queued.thenRun(() -> channel.closeFuture().removeListener(cancel));
     }
 
+    /** Whether the thread of the connections has ended. Netty ends it for an {@code Error}, such as a lack of memory. */
+    boolean hasStopped() {
+        return loop.isShuttingDown();
+    }
+
     void close() {
         if (!loop.isShuttingDown()) { // Netty 4.2 can end a loop without closing its channels
             loop.submit(() -> {

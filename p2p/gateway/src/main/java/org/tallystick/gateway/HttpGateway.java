@@ -201,6 +201,9 @@ public final class HttpGateway implements LedgerService {
     public List<String> warnings() {
         List<String> all = new ArrayList<>(server == null ? List.of() : server.places.warnings());
         certificate.ifPresent(used -> all.addAll(used.warnings()));
+        if (server != null && server.hasStopped()) {
+            all.add("The gateway has stopped, and answers no client. The log says why; restart the node.");
+        }
         return all;
     }
 

@@ -7,6 +7,7 @@ import static org.tallystick.gateway.PayerTreeTest.member;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +53,25 @@ class FairWorkerTest {
         go.complete(null);
         honest.join();
         assertThat(done.indexOf("honest")).isEqualTo(1);
+    }
+
+    @Test
+    void itGoesOnAfterMemoryWasShortBetweenJobs() {
+        Thread test = Thread.currentThread();
+        AtomicBoolean isShort = new AtomicBoolean(true);
+        WorkBudgets failing = new WorkBudgets(100_000, () -> {
+            if (Thread.currentThread() != test && isShort.getAndSet(false)) {
+                throw new OutOfMemoryError("made for the test");
+            }
+            return runtime.nanoTime();
+        });
+        FairWorker other = new FairWorker("other", runtime, failing);
+        go.complete(null);
+
+        other.submit(HOSTILE, () -> "lost");
+
+        assertThat(other.submit(HOSTILE, () -> "done").join()).isEqualTo("done");
+        assertThat(isShort).isFalse();
     }
 
     @Test
