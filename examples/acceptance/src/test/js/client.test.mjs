@@ -39,7 +39,8 @@ test('text from a gateway cannot steer a terminal', async () => {
   const forged = '\u001b[2J\u009b\nValid\u202e\u{e0041}';
   const escaped = String.raw`\u001b[2J\u009b\u000aValid\u202e\udb40\udc41`;
   assert.equal(safeText(`Súd € 🙂 ${forged}`), `Súd € 🙂 ${escaped}`);
-  const lie = async () => Response.json({ reason: forged, detail: forged }, { status: 400 });
+  const headers = { 'content-type': 'application/problem+json' };
+  const lie = async () => Response.json({ reason: forged, detail: forged }, { status: 400, headers });
   await assert.rejects(lying(lie, () => client.get('/v1/status')), { reason: escaped, message: escaped });
 });
 

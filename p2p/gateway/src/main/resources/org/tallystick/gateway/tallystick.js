@@ -661,7 +661,7 @@ const BUILT_IN = new Map([
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
   ['attachments', 'ea1d734de3bbbb9b103147d08b2ea9abef026a577d179852383f5fb38a53f428'],
   ['governance', '2debe11ffb2b5d3439bea5bbd68821d19975e1675a9cb53e135c0b28116a6c8e'],
-  ['members', 'df09d8c1ae651e80ab026c20baea273b5e779b9b5a8b3fe039346457d361e07d'],
+  ['members', '2daafd7cc5f4bd688bfd5d27db59f9e9c5975ff9c41f3c202b67c88f7975ea59'],
   ['registry', 'af8978468fc6e2f128826f6eff9b0e9794fba8dad9dc679ebf9baeb1be7df720'],
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
