@@ -30,6 +30,8 @@ const USED = say('This code has been used or has run out. Ask for a new code or 
 /** Each says what is the matter, and what to do. */
 export const REASONS = {
   UNREACHABLE: AGAIN, BUSY: AGAIN, TIMEOUT: AGAIN, NOT_RUNNING: AGAIN, TOO_MANY_REQUESTS: AGAIN, SEQUENCE_TAKEN: AGAIN, SEQUENCE_USED: AGAIN,
+  QUOTA_EXCEEDED: say('The daily limit has been reached. Try again later, or call us.',
+    'De daglimiet is bereikt. Probeer het later opnieuw, of bel ons.'),
   EXPIRED: CLOCK, VALID_TOO_LONG: CLOCK, AlreadyBooked: USED, StatementRejected: USED,
   INDETERMINATE: say('We do not know yet whether this worked. Look at the list before you try again.', 'Wij weten nog niet of dit gelukt is. Kijk in de lijst voordat u het opnieuw doet.'),
   TOO_LARGE: say('The file is too large. It can have 3 MB.', 'Het bestand is te groot. Het mag 3 MB zijn.'),
