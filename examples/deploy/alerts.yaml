@@ -53,6 +53,7 @@ groups:
         annotations: {summary: "The lists are out of date", runbook: "operating.md#the-database-is-behind"}
       - alert: TallystickAttachmentsBehind
         expr: tallystick_attachments_open_orders > 0 or tallystick_attachments_missing > 0
+          or tallystick_attachments_missing_elsewhere > 0 or tallystick_attachments_failing > 0
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "Attachments wait to be erased or fetched", runbook: "operating.md#attachments-wait"}
+        annotations: {summary: "Attachments wait to be erased, or copies are missing", runbook: "operating.md#attachments-wait"}

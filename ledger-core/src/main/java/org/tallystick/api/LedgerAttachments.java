@@ -76,6 +76,7 @@ public interface LedgerAttachments extends LedgerService {
      * @param unnamed those that no final call has named yet
      * @param oldestUnnamed the age of the oldest of these
      * @param missing those that it should hold and has not fetched yet
+     * @param missingElsewhere copies that other holders did not show in the scheduled audit, asked twice
      * @param openOrders erasure orders that it has not carried out yet
      * @param problem why it cannot fetch, erase or confirm, if so
      */
@@ -85,6 +86,7 @@ public interface LedgerAttachments extends LedgerService {
             long unnamed,
             Duration oldestUnnamed,
             long missing,
+            long missingElsewhere,
             long openOrders,
             Optional<String> problem) {}
 
@@ -109,7 +111,7 @@ public interface LedgerAttachments extends LedgerService {
     /** This node's log of a day, to compare with the root on the ledger. Logs are kept for two years. */
     List<Reading> readings(LocalDate day);
 
-    /** Reads an attachment from each present holder, of which this node must be one; gives those that did not deliver it. */
+    /** Reads an attachment from each present holder, of which this node must be one; gives those that did not deliver it. The node also {@linkplain LedgerBuilder#auditEvery audits on a schedule}. */
     List<Custodian> audit(Hash commitment);
 
     /** The figures; never blocks. */

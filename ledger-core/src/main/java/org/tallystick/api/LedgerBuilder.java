@@ -1,10 +1,14 @@
 package org.tallystick.api;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -14,6 +18,7 @@ import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.attachment.AttachmentService;
+import org.tallystick.internal.attachment.HolderOptions;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
@@ -40,6 +45,9 @@ public final class LedgerBuilder {
     private final List<LedgerService> services = new ArrayList<>();
     private Optional<Supplier<LedgerService>> attachments = Optional.empty();
     private Consumer<AttachmentRecords.ErasureOrder> onErased = order -> {};
+    private final Set<String> holdsFor = new HashSet<>();
+    private final Set<String> declaredLosses = new HashSet<>();
+    private Duration auditInterval = Duration.ofDays(1);
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
@@ -102,16 +110,71 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Where this node keeps attachments and their root key. Without this call it can neither hold nor read any. */
+    /**
+     * Where this node keeps attachments and their root key. Without this call it can neither hold nor read any. Once it has been a
+     * holder, it opens only with the store and the vault that it last used, or after {@link #declareLoss}.
+     */
     public LedgerBuilder attachments(AttachmentStore store, KeyVault vault) {
         Objects.requireNonNull(store, "store");
         Objects.requireNonNull(vault, "vault");
-        attachments = Optional.of(() -> new AttachmentService(store, vault, identity.nodeKey(), onErased));
+        attachments = Optional.of(() -> new AttachmentService(
+                store,
+                vault,
+                identity.nodeKey(),
+                new HolderOptions(holdsFor, auditInterval, declaredLosses, onErased)));
         return this;
     }
 
     /**
-     * Adds a listener that deletes what the application has derived from erased attachments. It gets each order of the ledger, again after each
+     * Consents to hold the attachments of other organisations whose classes name this node; it always holds those of its own. The
+     * node signs this on the ledger. Leaving an organisation out at a later start withdraws the consent: the node takes nothing new,
+     * and keeps what it has until that is erased.
+     *
+     * @param organisations names as in {@code DataClass}, or {@code "*"} for all; added to those of earlier calls
+     * @throws IllegalArgumentException for an empty name, one above 64 bytes, or more than 63 in all
+     */
+    public LedgerBuilder holdFor(String... organisations) {
+        for (String name : organisations) {
+            if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > 64) {
+                throw new IllegalArgumentException("an organisation's name has 1 to 64 bytes");
+            }
+            if (!holdsFor.contains(name) && holdsFor.size() == AttachmentRecords.MAX_CONSENTS - 1) {
+                throw new IllegalArgumentException("a node holds for at most " + holdsFor.size() + " others, or for *");
+            }
+            holdsFor.add(name);
+        }
+        return this;
+    }
+
+    /**
+     * How often a holder reads all its attachments, and asks the other holders for a random part of each. The first audit begins
+     * within ten minutes of the start. Health and metrics show what is missing. Without this call: daily.
+     *
+     * @throws IllegalArgumentException unless it is from one second to 366 days
+     */
+    public LedgerBuilder auditEvery(Duration interval) {
+        if (interval.compareTo(Duration.ofSeconds(1)) < 0 || interval.compareTo(Duration.ofDays(366)) > 0) {
+            throw new IllegalArgumentException("audits are 1 second to 366 days apart, not " + interval);
+        }
+        auditInterval = interval;
+        return this;
+    }
+
+    /**
+     * Declares that attachments, their vault or their log of readings are gone for good, so that the node opens without them. It
+     * destroys what is left of keys that do not fit, and fetches the attachments from other holders. Unless only the log was lost,
+     * the ledger records the loss, and receipts for attachments from before it are never complete.
+     *
+     * @param code from the message of {@link #open()} or of the node's health; for a successor that has neither attachments
+     *     nor vault, also {@code DutiesOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
+     */
+    public LedgerBuilder declareLoss(String code) {
+        declaredLosses.add(Objects.requireNonNull(code, "code"));
+        return this;
+    }
+
+    /**
+     * Adds a listener that deletes what the application has derived from erased attachments. It gets each order in force, again after each
      * start, in order, on a thread of its own. While it throws it is called again each second, and the node withholds its word.
      */
     public LedgerBuilder onErased(Consumer<AttachmentRecords.ErasureOrder> listener) {

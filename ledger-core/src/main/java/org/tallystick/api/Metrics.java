@@ -201,6 +201,12 @@ public record Metrics(
                 "Age of the oldest of them",
                 usage.oldestUnnamed().toSeconds()));
         all.add(one("attachments_missing", "Attachments still to be fetched", usage.missing()));
+        all.add(one(
+                "attachments_missing_elsewhere", "Copies that other holders did not show", usage.missingElsewhere()));
+        all.add(one(
+                "attachments_failing",
+                "1 while the node cannot keep, erase or confirm",
+                usage.problem().isPresent() ? 1 : 0));
         all.add(one("attachments_open_orders", "Erasure orders not carried out yet", usage.openOrders()));
     }
 }

@@ -90,6 +90,7 @@ final class TransferNodes implements AutoCloseable {
                     .identity(identity)
                     .contract(new Grants())
                     .engine(new BftEngine())
+                    .holdFor("*")
                     .attachments(
                             FileAttachmentStore.at(directory.resolve("attachments" + nodes.size())),
                             FileKeyVault.at(directory.resolve("vault" + nodes.size()), new char[] {'x'}))
@@ -158,6 +159,7 @@ final class TransferNodes implements AutoCloseable {
         Call<?> holders = new SetClass(
                 new DataClass(first.nodeId().shortHex(), "benefits"),
                 1,
+                0,
                 nodes.stream().map(node -> node.nodeId().key()).toList());
         first.account(keys.get(0))
                 .call(new GovernanceContract.Propose(first.governance().proposal(holders)))

@@ -167,6 +167,7 @@ final class Erasures implements Callable<Integer> {
             TemporaryDirectory.delete(node.home.resolve("store"));
         }
         LedgerStores.restore(backup, RocksDbStorage.at(node.home.resolve("store")), HolderProcess.genesis());
+        node.declareLoss(nodes.get(0).ask("loss " + node.number));
         node.start();
         nodes.get(0).ask("epoch");
     }
@@ -180,7 +181,7 @@ final class Erasures implements Callable<Integer> {
         }
     }
 
-    /** The node that was destroyed must be named as missing from then on, and no other ever. */
+    /** The node that was destroyed must be named as missing from then on, and no other ever. The last receipt must show both restores. */
     private int receipts() throws InterruptedException {
         LightClient outsider = LightClient.of(HolderProcess.genesis(), new BftEngine()::finalityVerifier);
         int good = 0;
@@ -191,7 +192,10 @@ final class Erasures implements Callable<Integer> {
                 List<String> missing =
                         receipt.missing().stream().map(Custodian::organisation).toList();
                 boolean named = missing.equals(List.of("node3")) || (missing.isEmpty() && order <= 8 * orders / 10);
-                good += named && receipt.order().commitments().equals(erased.subList(100 * order, 100 * order + 100))
+                boolean showsLosses = order < orders - 1 || receipt.withLoss().size() == 2;
+                good += named
+                                && showsLosses
+                                && receipt.order().commitments().equals(erased.subList(100 * order, 100 * order + 100))
                         ? 1
                         : 0;
             }

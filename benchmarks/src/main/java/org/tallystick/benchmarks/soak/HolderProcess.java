@@ -61,6 +61,7 @@ final class HolderProcess {
     final Path home;
     private final int firstPort;
     private volatile Process process;
+    private volatile String declaredLoss = "";
 
     HolderProcess(Path directory, int number, int firstPort) {
         this.number = number;
@@ -106,10 +107,29 @@ final class HolderProcess {
                         HolderProcess.class.getName(),
                         home.getParent().toString(),
                         "" + number,
-                        "" + firstPort)
+                        "" + firstPort,
+                        declaredLoss)
                 .redirectError(ProcessBuilder.Redirect.appendTo(
                         Files.createDirectories(home).resolve("log").toFile()))
                 .start();
+    }
+
+    /** For this and all later starts, as a setting that stays in a file. */
+    void declareLoss(String code) {
+        declaredLoss = code;
+    }
+
+    private String askOnce(String command) {
+        Process now = process;
+        try {
+            now.outputWriter(StandardCharsets.UTF_8)
+                    .append(command)
+                    .append('\n')
+                    .flush();
+            return String.valueOf(now.inputReader(StandardCharsets.UTF_8).readLine());
+        } catch (IOException e) {
+            return e.toString();
+        }
     }
 
     void kill() throws InterruptedException {
@@ -124,16 +144,7 @@ final class HolderProcess {
         for (long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
                 System.nanoTime() < end;
                 TimeUnit.MILLISECONDS.sleep(300)) {
-            Process now = process;
-            try {
-                now.outputWriter(StandardCharsets.UTF_8)
-                        .append(command)
-                        .append('\n')
-                        .flush();
-                answer = String.valueOf(now.inputReader(StandardCharsets.UTF_8).readLine());
-            } catch (IOException e) {
-                answer = e.toString();
-            }
+            answer = askOnce(command);
             if (answer.startsWith("ok ")) {
                 return answer.substring(3);
             }
@@ -154,7 +165,9 @@ final class HolderProcess {
                 .engine(new BftEngine())
                 .storage(RocksDbStorage.at(self.home.resolve("store")))
                 .transport(NettyTransport.listen(all.get(self.number)).bootstrap(all))
+                .holdFor("node0")
                 .attachments(self.store(), self.vault());
+        Stream.of(words).skip(3).forEach(builder::declareLoss);
         try (Ledger ledger = (self.number == 4 ? builder.service(SqlProjection.embedded(self.home)) : builder).open()) {
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                     .lines()
@@ -180,10 +193,18 @@ final class HolderProcess {
                 .resultOrThrow();
         require(ledger.health().isRunning(), ledger.health().describe());
         return switch (command) {
+            case "loss" ->
+                ledger.query(new DutiesOf(AccountCodec.idOf(identity(Integer.parseInt(words.get(0)))
+                                .nodeId()
+                                .key())))
+                        .join()
+                        .store()
+                        .lossCode();
             case "holders" ->
                 decide.apply(new SetClass(
                         new DataClass("node0", "benefits"),
                         365,
+                        0,
                         words.stream()
                                 .map(one ->
                                         identity(Integer.parseInt(one)).nodeId().key())
@@ -238,7 +259,7 @@ final class HolderProcess {
     /** Fails until this node holds all but those of a number of orders, and has signed for these. */
     private static Object settled(Ledger ledger, long orders) {
         Duties duties = ledger.query(
-                        new DutiesOf(AccountCodec.idOf(ledger.nodeId().key()), ledger.now()))
+                        new DutiesOf(AccountCodec.idOf(ledger.nodeId().key())))
                 .join();
         LedgerAttachments.AttachmentUsage usage = ledger.attachments().usage();
         require(

@@ -284,7 +284,7 @@ class PageIT extends InBrowser {
         DataClass benefits = new DataClass("Town hall", "benefits");
         Town.decide(
                 ledger,
-                new SetClass(benefits, 2_555, List.of(ledger.nodeId().key())),
+                new SetClass(benefits, 2_555, 0, List.of(ledger.nodeId().key())),
                 new AllowReading(
                         benefits,
                         new ReadGrant("caseworker", "assessment", ledger.now().plus(Duration.ofDays(90)))),

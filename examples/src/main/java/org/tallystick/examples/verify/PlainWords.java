@@ -10,6 +10,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Genesis;
@@ -68,17 +69,34 @@ final class PlainWords {
         lines.add("- Block " + header.height() + ", " + hash + ", of " + time(header.timestamp()) + ", is final.");
     }
 
+    private static String verdict(ErasureReceipt receipt) {
+        if (receipt.order().status() == OrderStatus.PENDING) {
+            return "This order has erased nothing yet. It can be called off until "
+                    + receipt.order().dueAt() + ".";
+        } else if (receipt.order().status() == OrderStatus.CALLED_OFF) {
+            return "This order was called off, and has erased nothing.";
+        } else if (receipt.isComplete()) {
+            return "Every organisation that kept this data has signed that it has erased it.";
+        }
+        String verdict = "This data had to be erased, but the receipt is not complete.";
+        if (!receipt.missing().isEmpty()) {
+            verdict += " Still missing: " + names(receipt.missing()) + ".";
+        }
+        if (!receipt.withLoss().isEmpty()) {
+            verdict += " A lost store may still have it, at: " + names(receipt.withLoss()) + ".";
+        }
+        return verdict;
+    }
+
+    private static String names(List<Custodian> holders) {
+        return holders.stream()
+                .map(holder -> SafeText.line(holder.organisation()))
+                .collect(Collectors.joining(", "));
+    }
+
     private void erasure(ErasureReceipt receipt) {
         ErasureOrder order = receipt.order();
-        lines.add(
-                0,
-                receipt.missing().isEmpty()
-                        ? "Every organisation that kept this data has signed that it has erased it."
-                        : "This data had to be erased, but not everyone has signed for that. Still missing: "
-                                + receipt.missing().stream()
-                                        .map(Custodian::organisation)
-                                        .collect(Collectors.joining(", "))
-                                + ".");
+        lines.add(0, verdict(receipt));
         lines.add(1, "This proves what they declared. It cannot prove that nobody kept a copy.");
         String by = switch (order.cause()) {
             case ORGANISATION -> "by the responsible organisation";
@@ -90,9 +108,10 @@ final class PlainWords {
         receipt.words()
                 .forEach(one -> lines.add("- " + one.holder().organisation() + " (node "
                         + new NodeId(one.holder().node()).shortHex() + ") "
-                        + one.word()
-                                .map(word -> "signed on " + word.at() + ".")
-                                .orElse("had not signed by that block.")));
+                        + one.word().map(word -> "signed on " + word.at() + ".").orElse("had not signed by that block.")
+                        + one.loss()
+                                .map(at -> " That does not cover the store that it declared lost on " + at + ".")
+                                .orElse("")));
     }
 
     private void claim(Claim claim) {

@@ -46,7 +46,7 @@ enum Verdict {
             return NO_OUTCOME;
         }
         return ErasureReceipts.in(verified)
-                .map(receipt -> receipt.missing().isEmpty() ? ERASED : NOT_ERASED)
+                .map(receipt -> receipt.isComplete() ? ERASED : NOT_ERASED)
                 .orElse(calls.isEmpty() ? PROVEN : SUCCEEDED);
     }
 }

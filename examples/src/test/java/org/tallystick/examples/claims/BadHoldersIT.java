@@ -153,7 +153,8 @@ class BadHoldersIT extends Holders {
         Files.move(directory.resolve("copy"), home(ARCHIVE));
         assertThat(file(ARCHIVE, id)).isPresent();
         open(ARCHIVE);
-        assertThatThrownBy(() -> read(ARCHIVE, id)).hasMessageContaining("erased by order 1");
+        until(() -> nodes[ARCHIVE].health().describe().contains("declare-loss="));
         until(() -> file(ARCHIVE, id).isEmpty());
+        assertThatThrownBy(() -> read(ARCHIVE, id)).hasMessageContaining("erased by order 1");
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.examples.claims;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.File;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,11 +39,13 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -133,6 +137,7 @@ public abstract class Holders {
                                 .bootstrap(IntStream.of(ports)
                                         .mapToObj(port -> new InetSocketAddress("127.0.0.1", port))
                                         .toList()))
+                        .holdFor("town")
                         .attachments(
                                 FileAttachmentStore.at(home.resolve("attachments")),
                                 FileKeyVault.at(home.resolve("vault"), passphrase)))
@@ -159,12 +164,10 @@ public abstract class Holders {
                         new AccessContract.Holder(role, id(one), "town"), AccessContract.Terms.UNLIMITED)));
         decide(calls.toArray(Call<?>[]::new));
         AccountClient controller = nodes[TOWN].account(OFFICER);
-        List<PublicKey> nodeKeys = Stream.of(TOWN, NEIGHBOUR, ARCHIVE)
-                .map(node -> key(node).publicKey())
-                .toList();
+        List<PublicKey> nodeKeys = holderKeys();
         Instant until = nodes[TOWN].now().plus(Duration.ofDays(365));
         DataClass benefits = new DataClass("town", "benefits");
-        controller.call(new SetClass(benefits, 7 * 365, nodeKeys)).join().resultOrThrow();
+        controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join().resultOrThrow();
         controller
                 .call(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
                 .join()
@@ -175,6 +178,10 @@ public abstract class Holders {
         until(() -> Stream.of(nodes)
                 .limit(3)
                 .allMatch(node -> node.peers().size() == 2 && node.head().height() >= height));
+        until(() -> Stream.of(nodes)
+                .limit(3)
+                .allMatch(node ->
+                        node.query(new RulesOf(benefits)).join().invited().isEmpty()));
     }
 
     @AfterEach
@@ -209,6 +216,31 @@ public abstract class Holders {
 
     protected long erase(Hash commitment) {
         return call(OFFICER, new Erase(List.of(commitment)));
+    }
+
+    protected void setCallOffHours(int hours) {
+        call(OFFICER, new SetClass(BENEFITS, 365, hours, holderKeys()));
+    }
+
+    static List<PublicKey> holderKeys() {
+        return Stream.of(TOWN, NEIGHBOUR, ARCHIVE)
+                .map(node -> key(node).publicKey())
+                .toList();
+    }
+
+    protected void callOff(long order) {
+        call(COURT, new CallOff(order));
+    }
+
+    static String lossCodeIn(String message) {
+        return message.replaceFirst("(?s).*declare-loss=(\\w+).*", "$1");
+    }
+
+    protected void declareLossOfVault(int node) throws IOException {
+        nodes[node].close();
+        Files.delete(home(node).resolve("vault"));
+        String code = lossCodeIn(catchThrowable(() -> open(node)).getMessage());
+        open(node, builder -> builder.declareLoss(code));
     }
 
     Optional<Path> file(int node, Hash commitment) {

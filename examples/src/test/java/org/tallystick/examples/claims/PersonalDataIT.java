@@ -181,6 +181,7 @@ class PersonalDataIT extends Holders {
                 new SetClass(
                         BENEFITS,
                         10,
+                        0,
                         List.of(key(TOWN).publicKey(), key(AUDITOR).publicKey())));
         open(AUDITOR);
         until(() -> nodes[TOWN].attachments().audit(id).isEmpty());

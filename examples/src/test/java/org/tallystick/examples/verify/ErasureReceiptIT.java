@@ -56,4 +56,21 @@ class ErasureReceiptIT extends Holders {
         awaitMissing(order);
         assertThat(check(order, all -> all)).startsWith("Every organisation that kept this data has signed");
     }
+
+    @Test
+    void anOrderThatIsPendingOrCalledOffOrHasALostStoreNeverReadsAsDone() throws IOException {
+        Hash lost = claim(0);
+        Hash stays = claim(0);
+        declareLossOfVault(ARCHIVE);
+        awaitMissing(erase(lost));
+        assertThat(check(1, all -> all))
+                .contains("A lost store may still have it, at: archive", "declared lost on")
+                .contains("Verdict: the erasure is NOT complete.")
+                .doesNotContain("Every organisation");
+        setCallOffHours(48);
+        long order = erase(stays);
+        assertThat(check(order, all -> all)).startsWith("This order has erased nothing yet");
+        callOff(order);
+        assertThat(check(order, all -> all)).startsWith("This order was called off");
+    }
 }

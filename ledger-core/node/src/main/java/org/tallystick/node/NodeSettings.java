@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -174,7 +175,8 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
 
     /** The store, not yet opened. */
     public RocksDbStorage storage() {
-        return RocksDbStorage.at(file("store"));
+        return RocksDbStorage.at(file("store"))
+                .witnessedBy(file("store.witness"), Set.copyOf(each(Setting.DECLARE_LOSS, code -> code)));
     }
 
     /** Makes the directory, a random passphrase and the keys of node and account, as far as they are missing. */
@@ -283,6 +285,9 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         if (!text(Setting.CHECKPOINT).isEmpty()) {
             node.checkpoint(checkpoint());
         }
+        each(Setting.HOLD_FOR, node::holdFor);
+        each(Setting.DECLARE_LOSS, node::declareLoss);
+        read(Setting.AUDIT_HOURS, hours -> node.auditEvery(Duration.ofHours(Integer.parseInt(hours))));
         return node.genesis(genesis)
                 .identity(identity())
                 .attachments(

@@ -24,6 +24,9 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
         } else if (cause instanceof TransportException) {
             action = "Stop what uses the port, or change tallystick." + (message.contains("gateway") ? "gateway." : "")
                     + "listen.";
+        } else if (cause instanceof StorageException storage && storage.kind() == StorageException.Kind.LOST) {
+            action =
+                    "Mount what is missing. Only if it is gone for good, set tallystick.declare-loss to the code above.";
         } else if (cause instanceof StorageException) {
             action = "Check tallystick.directory and tallystick.genesis.";
         } else if (cause.getClass() != LedgerException.class) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -36,6 +37,8 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.JsonText;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.node.Setting;
@@ -139,6 +142,31 @@ class StarterTest {
     }
 
     @Test
+    void aHolderWithoutItsAttachmentsStartsOnlyWhenTheLossIsDeclared() throws IOException {
+        host().run(context -> {
+            Ledger ledger = context.getBean(Ledger.class);
+            SetClass held = new SetClass(
+                    new DataClass("developer", "bills"),
+                    1,
+                    0,
+                    List.of(ledger.nodeId().key()));
+            context.getBean(AccountClient.class)
+                    .call(new GovernanceContract.Propose(ledger.governance().proposal(held)))
+                    .join()
+                    .resultOrThrow();
+            await().until(() -> Files.exists(directory.resolve("vault")));
+        });
+        Files.move(directory.resolve("attachments"), directory.resolve("unmounted"));
+        host().run(refused -> {
+            FailureAnalysis analysis = new LedgerFailureAnalyzer().analyze(refused.getStartupFailure());
+            assertThat(analysis.getAction()).contains("tallystick.declare-loss");
+            String code = analysis.getDescription().replaceFirst(".*declare-loss=(\\w+).*", "$1");
+            host().withPropertyValues("tallystick.declare-loss=" + code)
+                    .run(context -> assertThat(context).hasNotFailed());
+        });
+    }
+
+    @Test
     void editorsKnowEachSetting() throws IOException {
         List<Object> all = new ArrayList<>(List.of(JsonText.object(
                 "name",
@@ -155,7 +183,9 @@ class StarterTest {
                         "name",
                         "tallystick." + one.key(),
                         "type",
-                        one.key().matches("peers|recoveries|gateway\\.(addresses|readers|proxies|origins|public)")
+                        one.key()
+                                        .matches(
+                                                "peers|recoveries|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)")
                                 ? "java.util.List<java.lang.String>"
                                 : "java.lang."
                                         + (one.preset().matches("true|false")

@@ -3,13 +3,10 @@ package org.tallystick.contract.attachments;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit.DataClass;
@@ -19,6 +16,9 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.SystemContext;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.ErasureOrders.PendingOrder;
+import org.tallystick.contract.attachments.HolderRoll.HolderStatus;
+import org.tallystick.contract.attachments.RegisterEntries.Deadline;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
@@ -27,6 +27,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
@@ -47,89 +48,67 @@ public final class AttachmentsContract extends AttachmentRecords {
     /** For how long a deposit can be registered; as long again it is removed if it was not. */
     public static final Duration DEPOSIT_TIME = Duration.ofMinutes(30);
 
-    private static final int MAX_HOLDERS = 64;
     private static final int MAX_GRANTS = 32;
     private static final int MAX_HOLDS = 8;
 
-    private record Deadline(Instant until, Hash commitment) {}
+    private record Responsible(@MaxBytes(64) String organisation) {}
 
     private record OfSubject(AccountId subject, Hash commitment) {}
 
-    private record OfNode(AccountId node, long number) {}
-
-    private final StateMap<DataClass, ClassRules> classes = lookup("classes", DataClass.class, ClassRules.class);
-    private final StateMap<Hash, Registration> entries = lookup("entries", Hash.class, Registration.class);
-    private final StateMap<Long, ErasureOrder> orders = lookup("orders", Long.class, ErasureOrder.class);
-    private final StateMap<OfNode, Word> words = table("words", OfNode.class, Word.class);
-    private final StateMap<AccountId, Long> confirmed = lookup("confirmed", AccountId.class, Long.class);
+    private final StateMap<DataClass, StoredClass> classes = lookup("classes", DataClass.class, StoredClass.class);
+    private final StateMap<Responsible, Boolean> organisations =
+            table("organisations", Responsible.class, Boolean.class);
     private final StateMap<OfNode, LogRoot> logRoots = lookup("logRoots", OfNode.class, LogRoot.class);
     private final StateMap<Long, Hash> numbered = lookup("numbered", Long.class, Hash.class);
-    private final StateMap<Deadline, Boolean> deadlines = table("deadlines", Deadline.class, Boolean.class);
     private final StateMap<OfSubject, Boolean> subjects = table("subjects", OfSubject.class, Boolean.class);
-    private final StateValue<Totals> totals = value("totals", Totals.class);
+    private final StateValue<Totals> counters = value("totals", Totals.class);
+    private final StateMap<Hash, Registration> registrations = lookup("entries", Hash.class, Registration.class);
+    private final StateMap<Deadline, Boolean> deadlines = table("deadlines", Deadline.class, Boolean.class);
+    private final StateMap<AccountId, HolderStatus> nodes = lookup("holders", AccountId.class, HolderStatus.class);
+    private final StateMap<OfNode, Word> words = table("words", OfNode.class, Word.class);
+    private final StateMap<Long, ErasureOrder> givenOrders = lookup("orders", Long.class, ErasureOrder.class);
+    private final StateMap<Long, Long> turns = lookup("turns", Long.class, Long.class);
+    private final StateMap<PendingOrder, Boolean> pending = table("pendingOrders", PendingOrder.class, Boolean.class);
 
     /** Has no settings. */
     public AttachmentsContract() {
         act(SetClass.class, this::setClass);
         act(AllowReading.class, this::allow);
         act(Register.class, this::register);
-        call(Erase.class, this::erase);
-        act(Expire.class, this::expire);
-        act(KeepUntil.class, (keep, context) -> {
-            Registration old = live(context, keep.commitment());
-            requireController(context, old.terms().dataClass());
-            change(context, old, keep.until(), old.holds(), old.replacedBy(), old.erasure());
-        });
+        call(Erase.class, orders()::erase);
+        act(CallOff.class, orders()::callOff);
+        act(Expire.class, orders()::expire);
+        act(KeepUntil.class, this::keepUntil);
         act(SetHold.class, this::hold);
-        act(Confirm.class, this::confirm);
-        act(AnchorLog.class, (anchor, context) -> {
-            OfNode day = new OfNode(context.sender(), anchor.day());
-            require(
-                    confirmed.get(context, day.node()).isPresent()
-                            && logRoots.get(context, day).isEmpty()
-                            && anchor.day() < dayOf(context.timestamp()),
-                    new WrongWord());
-            logRoots.put(context, day, anchor.log());
-        });
-        query(EntryOf.class, (of, state) -> entries.get(state, of.commitment()));
-        query(
-                EntriesFrom.class,
-                (from, state) -> LongStream.range(from.number(), totals(state).entries())
-                        .limit(MAX_BATCH)
-                        .boxed()
-                        .flatMap(number ->
-                                numbered
-                                        .get(state, number)
-                                        .flatMap(commitment -> entries.get(state, commitment))
-                                        .stream())
-                        .toList());
-        query(
-                EntriesAbout.class,
-                (about, state) -> subjects
-                        .entries(state)
-                        .under(about.subject())
-                        .after(new OfSubject(about.subject(), about.after().orElse(Hash.ZERO)))
-                        .first(MAX_BATCH)
-                        .stream()
-                        .flatMap(one -> entries.get(state, one.key().commitment()).stream())
-                        .toList());
-        query(RulesOf.class, (of, state) -> rules(state, of.dataClass()));
+        act(CheckIn.class, holders()::checkIn);
+        act(Confirm.class, holders()::confirm);
+        act(AnchorLog.class, this::anchorLog);
+        query(EntryOf.class, (of, state) -> entries().find(state, of.commitment()));
+        query(EntriesFrom.class, this::entriesFrom);
+        query(EntriesAbout.class, this::entriesAbout);
+        query(RulesOf.class, (of, state) -> holders().rules(state, of.dataClass()));
         query(RequireReader.class, this::requireReader);
-        query(
-                ReceiptOf.class,
-                (of, state) -> orders.get(state, of.order())
-                        .map(order -> new ErasureReceipt(
-                                order,
-                                order.holders().stream()
-                                        .map(holder -> word(state, holder, of.order()))
-                                        .toList())));
+        query(ReceiptOf.class, (of, state) -> orders().receipt(state, of.order()));
+        query(OrderInTurn.class, (of, state) -> orders().inTurn(state, of.turn()));
         query(LogRootOf.class, (of, state) -> logRoots.get(state, new OfNode(of.node(), of.day())));
-        query(
-                DutiesOf.class,
-                (of, state) -> new Duties(
-                        totals(state),
-                        confirmed.get(state, of.node()),
-                        !due(state, of.now(), 1).isEmpty()));
+        query(DutiesOf.class, (of, state) -> holders().duties(state, of.node()));
+        query(DueFor.class, this::dueFor);
+    }
+
+    private RegisterTotals totals() {
+        return new RegisterTotals(counters);
+    }
+
+    private RegisterEntries entries() {
+        return new RegisterEntries(registrations, deadlines);
+    }
+
+    private HolderRoll holders() {
+        return new HolderRoll(nodes, words, classes, totals());
+    }
+
+    private ErasureOrders orders() {
+        return new ErasureOrders(givenOrders, turns, pending, entries(), holders(), totals());
     }
 
     /** The day of a time, as {@link AnchorLog} counts it. */
@@ -137,22 +116,47 @@ public final class AttachmentsContract extends AttachmentRecords {
         return Math.floorDiv(time.getEpochSecond(), 86_400);
     }
 
-    private Totals totals(StateReader state) {
-        return totals.get(state).orElse(new Totals(0, 0, 0));
+    private List<Registration> entriesFrom(EntriesFrom from, StateReader state) {
+        return LongStream.range(from.number(), totals().get(state).entries())
+                .limit(MAX_BATCH)
+                .boxed()
+                .flatMap(number -> numbered.get(state, number).stream())
+                .flatMap(commitment -> entries().find(state, commitment).stream())
+                .toList();
     }
 
-    private ClassRules rules(StateReader state, DataClass of) throws ContractRevert {
-        return classes.get(state, of).orElseThrow(() -> new ContractRevert(new UnknownClass(of)));
+    private List<Registration> entriesAbout(EntriesAbout about, StateReader state) {
+        return subjects
+                .entries(state)
+                .under(about.subject())
+                .after(new OfSubject(about.subject(), about.after().orElse(Hash.ZERO)))
+                .first(MAX_BATCH)
+                .stream()
+                .flatMap(row -> entries().find(state, row.key().commitment()).stream())
+                .toList();
     }
 
-    private Registration live(StateReader state, Hash commitment) throws ContractRevert {
-        Registration entry =
-                entries.get(state, commitment).orElseThrow(() -> new ContractRevert(new UnknownAttachment(commitment)));
-        require(entry.erasure().isEmpty(), new AlreadyErased(entry.erasure().orElse(0L)));
-        return entry;
+    private List<String> dueFor(DueFor ask, StateReader state) {
+        List<String> holdsFor = holders().duties(state, ask.node()).holdsFor();
+        Stream<String> candidates = holdsFor.contains(EVERY_ORGANISATION)
+                ? organisations.entries(state).first(StateMap.MAX_LIST).stream()
+                        .map(row -> row.key().organisation())
+                : holdsFor.stream();
+        return candidates.filter(name -> orders().isDue(state, name, ask.now())).toList();
     }
 
-    private static void requireController(CallContext context, DataClass of) throws ContractRevert {
+    private void anchorLog(AnchorLog anchor, CallContext context) throws ContractRevert {
+        OfNode day = new OfNode(context.sender(), anchor.day());
+        require(
+                holders().duties(context, day.node()).confirmed().isPresent()
+                        && logRoots.get(context, day).isEmpty()
+                        && anchor.day() >= 0
+                        && anchor.day() < dayOf(context.timestamp()),
+                new WrongWord());
+        logRoots.put(context, day, anchor.log());
+    }
+
+    static void requireController(CallContext context, DataClass of) throws ContractRevert {
         if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
             context.requireRole(CONTROLLER, of.organisation(), Amount.ZERO);
         }
@@ -171,38 +175,51 @@ public final class AttachmentsContract extends AttachmentRecords {
                         .findFirst();
     }
 
+    private static Optional<Directory> members(SystemContext context) throws ContractRevert {
+        return context.hasCall(MembersContract.ID.name(), "")
+                ? Optional.of(context.query(new MembersContract.AllMembers()))
+                : Optional.empty();
+    }
+
     private void setClass(SetClass call, CallContext context) throws ContractRevert {
         requireController(context, call.dataClass());
         SystemContext system = (SystemContext) context;
-        Optional<Directory> members = system.hasCall(MembersContract.ID.name(), "")
-                ? Optional.of(context.query(new MembersContract.AllMembers()))
-                : Optional.empty();
-        ClassRules old = classes.get(context, call.dataClass()).orElse(new ClassRules(0, List.of(), List.of()));
-        List<Custodian> holders = new ArrayList<>();
+        Optional<Directory> members = members(system);
+        StoredClass old = classes.get(context, call.dataClass()).orElse(StoredClass.NONE);
+        List<Custodian> named = new ArrayList<>();
         for (PublicKey node : call.nodes().stream().distinct().toList()) {
-            holders.add(new Custodian(
+            named.add(new Custodian(
                     node,
                     organisationOf(new NodeId(node), members, system.config().validators())
                             .orElseThrow(() -> new ContractRevert(new NoCustody())),
                     Optional.empty()));
-            confirmed.update(context, AccountCodec.idOf(node), 0L, same -> same);
+            holders().invite(context, node);
         }
-        require(holders.size() >= Math.min(2, system.config().validators().size()), new NoCustody());
-        old.holders().stream()
-                .filter(one -> !call.nodes().contains(one.node()))
-                .forEach(one -> holders.add(new Custodian(
-                        one.node(), one.organisation(), one.until().or(() -> Optional.of(context.timestamp())))));
-        ClassRules next = new ClassRules(call.days(), holders, old.grants());
-        require(next.isCustody(call.nodes(), call.dataClass().organisation()), new NoCustody());
-        require(holders.size() <= MAX_HOLDERS, new OutOfBounds(MAX_HOLDERS));
-        classes.put(context, call.dataClass(), next);
-        Totals now = totals(context);
-        totals.set(context, new Totals(now.entries(), now.orders(), now.revisions() + 1));
+        String responsible = call.dataClass().organisation();
+        require(
+                named.size() >= Math.min(2, system.config().validators().size())
+                        && named.stream().anyMatch(node -> node.organisation().equals(responsible)),
+                new NoCustody());
+        old.nodes().stream()
+                .filter(node -> !call.nodes().contains(node.node()))
+                .forEach(node -> named.add(HolderRoll.endedBy(node, context.timestamp())));
+        require(named.size() <= HolderRoll.MAX_HOLDERS, new OutOfBounds(HolderRoll.MAX_HOLDERS));
+        Instant noOrderBefore = old.noOrderBefore();
+        if (call.callOffHours() < old.callOffHours()) {
+            noOrderBefore = old.earliestErasure(context.timestamp());
+            context.emit(new CallOffShortened(call.dataClass(), call.callOffHours()));
+        }
+        classes.put(
+                context,
+                call.dataClass(),
+                new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants()));
+        organisations.put(context, new Responsible(responsible), true);
+        totals().countRevision(context);
     }
 
     private void allow(AllowReading call, CallContext context) throws ContractRevert {
         requireController(context, call.dataClass());
-        ClassRules old = rules(context, call.dataClass());
+        StoredClass old = holders().stored(context, call.dataClass());
         Stream<ReadGrant> others = old.grants().stream()
                 .filter(one -> !one.role().equals(call.grant().role())
                         || !one.purpose().equals(call.grant().purpose()));
@@ -210,7 +227,7 @@ public final class AttachmentsContract extends AttachmentRecords {
                 .filter(one -> one.until().isAfter(context.timestamp()))
                 .toList();
         require(grants.size() <= MAX_GRANTS, new OutOfBounds(MAX_GRANTS));
-        classes.put(context, call.dataClass(), new ClassRules(old.days(), old.holders(), grants));
+        classes.put(context, call.dataClass(), old.withGrants(grants));
     }
 
     private void register(Register call, CallContext context) throws ContractRevert {
@@ -222,35 +239,39 @@ public final class AttachmentsContract extends AttachmentRecords {
                         && terms.kind().equals(call.kind())
                         && terms.dataClass().name().equals(call.className()),
                 new WrongDeposit());
-        if (entries.get(context, commitment).isPresent()) {
-            live(context, commitment);
+        if (entries().find(context, commitment).isPresent()) {
+            entries().live(context, commitment);
             return;
         }
         require(!now.isAfter(terms.validUntil()), new WrongDeposit());
-        ClassRules rules = rules(context, terms.dataClass());
+        ClassRules rules = holders().rules(context, terms.dataClass());
         Bytes message = call.deposit().message(context.chainId());
+        Optional<Directory> members = members((SystemContext) context);
+        ValidatorSet validators = ((SystemContext) context).config().validators();
         List<PublicKey> signed = call.deposit().custody().stream()
+                .filter(one -> organisationOf(new NodeId(one.key()), members, validators)
+                        .isPresent())
                 .filter(one -> context.verify(one.key(), message, one.signature()))
                 .map(TransactionSignature::key)
                 .toList();
         require(rules.isCustody(signed, terms.dataClass().organisation()), new NoCustody());
         if (terms.replaces().isPresent()) {
-            replace(context, live(context, terms.replaces().get()), terms, commitment);
+            replace(context, entries().live(context, terms.replaces().get()), terms, commitment);
         }
-        put(
-                context,
-                new Registration(
-                        commitment,
-                        terms,
-                        now,
-                        now.plus(Duration.ofDays(rules.days())),
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty()));
+        entries()
+                .put(
+                        context,
+                        new Registration(
+                                commitment,
+                                terms,
+                                now,
+                                now.plus(Duration.ofDays(rules.days())),
+                                List.of(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()));
         subjects.put(context, new OfSubject(terms.subject(), commitment), true);
-        Totals before = totals(context);
-        numbered.put(context, before.entries(), commitment);
-        totals.set(context, new Totals(before.entries() + 1, before.orders(), before.revisions()));
+        numbered.put(context, totals().countEntry(context), commitment);
     }
 
     private void replace(CallContext context, Registration old, DepositTerms terms, Hash by) throws ContractRevert {
@@ -263,134 +284,44 @@ public final class AttachmentsContract extends AttachmentRecords {
         if (!old.terms().depositor().equals(context.sender())) {
             requireController(context, terms.dataClass());
         }
-        change(context, old, old.until(), old.holds(), Optional.of(by), old.erasure());
+        entries().put(context, old.withNewer(by));
     }
 
-    private void change(
-            CallContext context,
-            Registration old,
-            Instant until,
-            List<String> holds,
-            Optional<Hash> replacedBy,
-            Optional<Long> erasure) {
-        deadlines.remove(context, new Deadline(old.until(), old.commitment()));
-        put(context, new Registration(old.commitment(), old.terms(), old.since(), until, holds, replacedBy, erasure));
-    }
-
-    private void put(CallContext context, Registration entry) {
-        entries.put(context, entry.commitment(), entry);
-        if (entry.erasure().isEmpty() && entry.holds().isEmpty()) {
-            deadlines.put(context, new Deadline(entry.until(), entry.commitment()), true);
+    private void keepUntil(KeepUntil call, CallContext context) throws ContractRevert {
+        Registration old = entries().live(context, call.commitment());
+        requireController(context, old.terms().dataClass());
+        if (call.until().isBefore(old.until())) {
+            Instant earliest =
+                    holders().stored(context, old.terms().dataClass()).earliestErasure(context.timestamp());
+            require(earliest.equals(context.timestamp()) || !call.until().isBefore(earliest), new TooSoon(earliest));
+            context.emit(new TermShortened(call.commitment(), call.until()));
         }
+        entries().put(context, old.keptUntil(call.until()));
     }
 
     private void hold(SetHold call, CallContext context) throws ContractRevert {
-        Registration old = live(context, call.commitment());
+        Registration old = entries().live(context, call.commitment());
         context.requireRole(LEGAL_HOLD, old.terms().dataClass().organisation(), Amount.ZERO);
         List<String> holds = Stream.concat(
                         old.holds().stream().filter(one -> !one.equals(call.reference())),
                         Stream.of(call.reference()).filter(one -> call.frozen()))
                 .toList();
         require(holds.size() <= MAX_HOLDS, new OutOfBounds(MAX_HOLDS));
-        change(context, old, old.until(), holds, old.replacedBy(), old.erasure());
-    }
-
-    private long erase(Erase call, CallContext context) throws ContractRevert {
-        List<Registration> all = new ArrayList<>();
-        for (Hash commitment : call.commitments().stream().distinct().toList()) {
-            Registration entry = live(context, commitment);
-            requireController(context, entry.terms().dataClass());
-            if (!entry.holds().isEmpty()) {
-                throw new ContractRevert(
-                        new UnderLegalHold(commitment, entry.holds().get(0)));
-            }
-            all.add(entry);
+        entries().put(context, old.withHolds(holds));
+        if (call.frozen() && old.pendingOrder().isPresent()) {
+            orders().cancel(context, old.pendingOrder().get());
         }
-        require(!all.isEmpty(), new OutOfBounds(MAX_BATCH));
-        return order(
-                context,
-                context.sender().equals(GovernanceContract.ACCOUNT) ? ErasureCause.MAJORITY : ErasureCause.ORGANISATION,
-                all);
-    }
-
-    private List<Registration> due(StateReader state, Instant now, int max) {
-        return deadlines.entries(state).first(max).stream()
-                .filter(one -> !one.key().until().isAfter(now))
-                .flatMap(one -> entries.get(state, one.key().commitment()).stream())
-                .toList();
-    }
-
-    /** One class an order, so that its holders always fit. */
-    private void expire(Expire call, CallContext context) throws ContractRevert {
-        List<Registration> due = due(context, context.timestamp(), MAX_BATCH / 2);
-        if (!due.isEmpty()) {
-            order(
-                    context,
-                    ErasureCause.RETENTION,
-                    due.stream()
-                            .filter(one -> one.terms()
-                                    .dataClass()
-                                    .equals(due.get(0).terms().dataClass()))
-                            .toList());
-        }
-    }
-
-    private long order(CallContext context, ErasureCause cause, List<Registration> all) throws ContractRevert {
-        Totals before = totals(context);
-        long number = before.orders() + 1;
-        Map<PublicKey, Custodian> holders = new LinkedHashMap<>();
-        for (Registration entry : all) {
-            Instant earliest = entry.since().minus(DEPOSIT_TIME.multipliedBy(2));
-            rules(context, entry.terms().dataClass()).holders().stream()
-                    .filter(one -> one.until().orElse(Instant.MAX).isAfter(earliest))
-                    .forEach(one -> holders.putIfAbsent(one.node(), one));
-            change(context, entry, entry.until(), entry.holds(), entry.replacedBy(), Optional.of(number));
-        }
-        require(holders.size() <= MAX_HOLDERS, new OutOfBounds(MAX_HOLDERS));
-        orders.put(
-                context,
-                number,
-                new ErasureOrder(
-                        number,
-                        cause,
-                        context.timestamp(),
-                        context.height(),
-                        all.stream().map(Registration::commitment).toList(),
-                        List.copyOf(holders.values())));
-        totals.set(context, new Totals(before.entries(), number, before.revisions()));
-        context.emit(new ErasureOrdered(number, cause, all.size()));
-        return number;
-    }
-
-    private void confirm(Confirm call, CallContext context) throws ContractRevert {
-        Optional<Long> before = confirmed.get(context, context.sender());
-        require(before.isPresent() && call.upTo() <= totals(context).orders(), new WrongWord());
-        if (call.upTo() > before.orElseThrow()) {
-            confirmed.put(context, context.sender(), call.upTo());
-            words.put(
-                    context,
-                    new OfNode(context.sender(), call.upTo()),
-                    new Word(context.timestamp(), context.transactionId()));
-        }
-    }
-
-    private HolderWord word(StateReader state, Custodian holder, long order) {
-        AccountId node = AccountCodec.idOf(holder.node());
-        return new HolderWord(
-                holder,
-                words.entries(state).under(node).after(new OfNode(node, order - 1)).first(1).stream()
-                        .findFirst()
-                        .map(StateMap.Entry::value));
     }
 
     private Registration requireReader(RequireReader ask, StateReader state) throws ContractRevert {
-        Registration entry = live(state, ask.commitment());
+        Registration entry = entries().live(state, ask.commitment());
         DataClass of = entry.terms().dataClass();
+        List<ReadGrant> grants = holders().stored(state, of).grants();
         boolean kept = ask.at().isBefore(entry.until()) || !entry.holds().isEmpty();
         require(
                 kept
                         && (ask.reader().equals(entry.terms().subject())
-                                || rules(state, of).grants().stream()
+                                || grants.stream()
                                         .anyMatch(grant -> grant.purpose().equals(ask.purpose())
                                                 && ask.at().isBefore(grant.until())
                                                 && hasRole(state, ask, grant.role(), of))),

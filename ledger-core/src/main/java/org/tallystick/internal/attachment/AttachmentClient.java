@@ -58,6 +58,7 @@ record AttachmentClient(HolderState node) {
                         throw e;
                     }
                     retries.decrementAndGet();
+                    requireUnerased(commitment); // a holder that stalls must not delay this node's word
                     node.pause(500);
                 }
             }

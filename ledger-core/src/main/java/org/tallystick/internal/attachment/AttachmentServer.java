@@ -28,7 +28,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 /** Answers other nodes. Each has queues and paces of its own, so one that floods or dawdles delays only itself. */
 final class AttachmentServer {
@@ -149,7 +148,7 @@ final class AttachmentServer {
             }
         }
         node.files.source(commitment);
-        node.log.add(entry, ticket.reader(), ticket.purpose());
+        node.store.logReading(entry, ticket.reader(), ticket.purpose());
     }
 
     private Bytes readings(NodeId from, CanonicalReader in) throws IOException, MalformedException {
@@ -166,14 +165,9 @@ final class AttachmentServer {
         return node.log.about(Set.copyOf(wanted));
     }
 
-    /** Once the node closes: no file may be written after that. */
-    void awaitIdle() {
-        CompletableFuture<Void> idle;
-        synchronized (this) {
-            idle = CompletableFuture.allOf(
-                    queues.values().stream().map(queue -> queue.last).toArray(CompletableFuture<?>[]::new));
-        }
-        node.runtime.schedule(SystemRuntime.DRAIN, () -> idle.complete(null));
-        idle.exceptionally(closed -> null).join();
+    /** Completes when the requests taken so far have been served. */
+    synchronized CompletableFuture<Void> idle() {
+        return CompletableFuture.allOf(
+                queues.values().stream().map(queue -> queue.last).toArray(CompletableFuture<?>[]::new));
     }
 }

@@ -5,23 +5,19 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +26,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
@@ -37,13 +34,15 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesAbout;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
-import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.attachment.AttachmentContent.ChunkSource;
 import org.tallystick.model.AccountId;
@@ -61,20 +60,22 @@ import org.tallystick.spi.storage.StorageException;
 /** The attachments of a node, with their threads. */
 public final class AttachmentService implements LedgerAttachments {
     private static final Logger LOG = LoggerFactory.getLogger(AttachmentService.class);
-    private static final int MAX_WAITING_DEPOSITS = 10_000;
+    private static final int MAX_WAITING_DEPOSITS = 20_000;
     private static final int DEPOSIT_THREADS = 4;
 
     private final AttachmentStore store;
     private final KeyVault vault;
     private final PrivateKey key;
-    private final Consumer<ErasureOrder> host;
-    private final BlockingQueue<Runnable> deposits = new LinkedBlockingQueue<>(MAX_WAITING_DEPOSITS);
+    private final HolderOptions options;
+    private final RoundRobinQueue<AccountId, Runnable> deposits = new RoundRobinQueue<>(MAX_WAITING_DEPOSITS);
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
     // Set by start, before the node shows this service to any other thread.
     private HolderState node;
     private Depositor depositor;
     private AttachmentServer server;
     private HolderDuties duties;
+    private Replicator replicator;
+    private CustodyAuditor auditor;
     private Executor callbacks;
 
     private interface Work<T> {
@@ -85,31 +86,23 @@ public final class AttachmentService implements LedgerAttachments {
         void run() throws IOException, InterruptedException;
     }
 
-    public AttachmentService(AttachmentStore store, KeyVault vault, PrivateKey nodeKey, Consumer<ErasureOrder> host) {
+    public AttachmentService(AttachmentStore store, KeyVault vault, PrivateKey nodeKey, HolderOptions options) {
         this.store = store;
         this.vault = vault;
         this.key = nodeKey;
-        this.host = host;
+        this.options = options;
     }
 
     @Override
     public void start(Ledger ledger) {
+        HolderStore opened = open(ledger);
         NodeRuntime runtime =
                 new SystemRuntime("tallystick-" + ledger.nodeId().shortHex() + "-attachments", (thread, thrown) -> {});
-        try {
-            Map<String, Long> found = store.open();
-            node = new HolderState(
-                    ledger,
-                    key,
-                    runtime,
-                    new SealedFiles(store, vault, found),
-                    new ReadingLog(store, found, ledger::now));
-            duties = new HolderDuties(node, host);
-        } catch (IOException e) {
-            throw new StorageException(
-                    StorageException.Kind.IO, "the attachments cannot be opened: " + e.getMessage(), e);
-        }
-        depositor = new Depositor(node);
+        node = new HolderState(ledger, key, runtime, opened);
+        replicator = new Replicator(node);
+        auditor = new CustodyAuditor(node, options.auditInterval());
+        duties = new HolderDuties(node, options, replicator, auditor);
+        depositor = new Depositor(node, options.holdsFor());
         server = new AttachmentServer(node, depositor);
         callbacks = runtime.callbacks("callbacks");
         repeat("erase", 200, () -> {
@@ -119,15 +112,44 @@ public final class AttachmentService implements LedgerAttachments {
         });
         repeat("confirm", 200, duties::confirm);
         repeat("expire", 500, duties::keepTime);
-        repeat("fetch", 500, duties::fetch);
+        repeat("fetch", 500, () -> {
+            replicator.dispatch();
+            auditor.dispatch();
+        });
         for (int i = 0; i < DEPOSIT_THREADS; i++) {
-            repeat(
-                    "deposit",
-                    0,
-                    () -> Optional.ofNullable(deposits.poll(200, TimeUnit.MILLISECONDS))
-                            .ifPresent(Runnable::run));
+            repeat("deposit", 0, () -> deposits.poll(Duration.ofMillis(200)).ifPresent(Runnable::run));
         }
         watch(0);
+    }
+
+    private HolderStore open(Ledger ledger) {
+        Hash owner = Sha256.hash(new CanonicalWriter(128)
+                .hash(ledger.chainId())
+                .publicKey(key.publicKey())
+                .toArray());
+        StoreMark recorded = ledger.state().schemas().containsKey(AttachmentsContract.ID.name())
+                ? ledger.query(new DutiesOf(AccountCodec.idOf(key.publicKey())))
+                        .join()
+                        .store()
+                : StoreMark.NONE;
+        try {
+            return HolderStore.open(store, vault, owner, recorded, options.declaredLosses(), ledger::now);
+        } catch (StoreLoss loss) {
+            throw new StorageException(
+                    StorageException.Kind.LOST, "the attachments cannot be opened: " + loss.advice(), loss);
+        } catch (IOException e) {
+            throw new StorageException(
+                    StorageException.Kind.IO, "the attachments cannot be opened: " + e.getMessage(), e);
+        }
+    }
+
+    private static String problem(String task, Throwable fault) {
+        if (fault instanceof StoreLoss loss) {
+            return "This node serves no attachments and gives no word for erasures: " + loss.advice() + ".";
+        }
+        return fault instanceof KeyRing.Vanished
+                ? fault.getMessage()
+                : "This node cannot " + task + " attachments; see the log.";
     }
 
     /** Each second: notices absences, and whether the ledger has other work. */
@@ -146,8 +168,7 @@ public final class AttachmentService implements LedgerAttachments {
                     round.run();
                     problems.remove(name);
                 } catch (IOException | InterruptedException | RuntimeException | Error e) {
-                    if (node.closing.getCount() > 0
-                            && problems.put(name, "This node cannot " + name + " attachments; see the log.") == null) {
+                    if (node.closing.getCount() > 0 && problems.put(name, problem(name, e)) == null) {
                         LOG.warn("the task {} of the attachments failed, and is tried again each second", name, e);
                     }
                 }
@@ -190,10 +211,10 @@ public final class AttachmentService implements LedgerAttachments {
                 answering.execute(() -> done.completeExceptionally(e));
             }
         };
-        if (!deposits.offer(task)) {
-            done.completeExceptionally(new LedgerBusyException(MAX_WAITING_DEPOSITS + " attachments wait"));
-        } else if (node.closing.getCount() == 0 && deposits.remove(task)) {
-            task.run();
+        if (!deposits.offer(sender, task)) {
+            done.completeExceptionally(new LedgerBusyException("too many attachments of this account wait"));
+        } else if (node.closing.getCount() == 0) {
+            failWaitingDeposits();
         }
         return done;
     }
@@ -241,13 +262,13 @@ public final class AttachmentService implements LedgerAttachments {
             }
             Supplier<Query<Registration>> right =
                     () -> new RequireReader(commitment, reader, purpose, node.ledger.now());
-            long height = node.ledger.head().height();
+            Hash head = node.ledger.head().hash();
             Registration entry = node.ask(right.get());
             List<String> failures = new ArrayList<>();
             try {
                 if (here) {
-                    node.log.add(entry, reader, purpose);
-                    return Opened.of(entry, node.files.source(commitment), guard(right, height, true));
+                    node.store.logReading(entry, reader, purpose);
+                    return Opened.of(entry, node.files.source(commitment), guard(right, head, true));
                 }
             } catch (IOException e) {
                 failures.add(e.getMessage());
@@ -265,7 +286,7 @@ public final class AttachmentService implements LedgerAttachments {
                                     AttachmentClient.READ,
                                     commitment,
                                     client.ticket(commitment, reader, purpose, keys)),
-                            guard(right, height, false));
+                            guard(right, head, false));
                 } catch (IOException e) {
                     failures.add(holder.organisation() + ": " + e.getMessage());
                 }
@@ -275,16 +296,18 @@ public final class AttachmentService implements LedgerAttachments {
     }
 
     /** Asks for the right again after each block and each second. */
-    private Runnable guard(Supplier<Query<Registration>> right, long height, boolean here) {
-        AtomicLong checkedAt = new AtomicLong(height + node.runtime.nanoTime() / 1_000_000_000);
+    private Runnable guard(Supplier<Query<Registration>> right, Hash head, boolean here) {
+        record Checked(Hash head, long second) {}
+        AtomicReference<Checked> last =
+                new AtomicReference<>(new Checked(head, node.runtime.nanoTime() / 1_000_000_000));
         return () -> {
-            long now = node.ledger.head().height() + node.runtime.nanoTime() / 1_000_000_000;
-            if (checkedAt.get() != now) {
+            Checked now = new Checked(node.ledger.head().hash(), node.runtime.nanoTime() / 1_000_000_000);
+            if (!last.get().equals(now)) {
                 if (here) {
                     node.awaitCurrent();
                 }
                 checked(() -> node.ask(right.get()));
-                checkedAt.set(now);
+                last.set(now);
             }
         };
     }
@@ -375,7 +398,13 @@ public final class AttachmentService implements LedgerAttachments {
 
     @Override
     public List<String> warnings() {
-        return List.copyOf(problems.values());
+        if (auditor == null) {
+            return List.of();
+        }
+        return Stream.of(problems.values(), replicator.warnings(), auditor.findings.warnings())
+                .flatMap(Collection::stream)
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -390,17 +419,28 @@ public final class AttachmentService implements LedgerAttachments {
                 node.files.bytes(),
                 node.unnamed.size(),
                 Duration.ofMillis(newest - oldest),
-                duties.missing(),
+                replicator.missing.size(),
+                auditor.findings.count(),
                 duties.openOrders(),
-                warnings().stream().findFirst());
+                problems.values().stream().findFirst());
     }
 
     @Override
     public void close() {
         node.closing.countDown();
         node.channel.close();
-        server.awaitIdle();
+        CompletableFuture<Void> idle =
+                CompletableFuture.allOf(server.idle(), replicator.missing.idle(), auditor.unaudited.idle());
+        node.runtime.schedule(SystemRuntime.DRAIN, () -> idle.complete(null));
+        idle.exceptionally(closed -> null).join(); // no file may be written after this
         node.runtime.close();
-        Stream.generate(deposits::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
+        failWaitingDeposits();
+    }
+
+    /** Once the node closes, each task fails at once. */
+    private void failWaitingDeposits() {
+        Stream.generate(deposits::poll)
+                .takeWhile(Optional::isPresent)
+                .forEach(task -> task.get().run());
     }
 }

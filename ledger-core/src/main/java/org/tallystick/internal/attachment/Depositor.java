@@ -7,11 +7,13 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
@@ -25,6 +27,7 @@ import org.tallystick.contract.Personal;
 import org.tallystick.contract.PersonalCodec;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Register;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -42,13 +45,16 @@ final class Depositor {
     private static final long MAX_UNNAMED_BYTES_OF_ACCOUNT = 128L << 20;
     private static final int ACCOUNTS_A_NODE = 8;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration CONSENT_TIME = Duration.ofSeconds(20);
 
     private final HolderState node;
+    private final Set<String> holdsFor;
     private final IntConsumer pacer;
     private final Map<Hash, ClassRules> offered = new ConcurrentHashMap<>();
 
-    Depositor(HolderState node) {
+    Depositor(HolderState node, Set<String> holdsFor) {
         this.node = node;
+        this.holdsFor = holdsFor;
         this.pacer = node.pacer();
     }
 
@@ -66,10 +72,13 @@ final class Depositor {
                         : node.organisationOf(node.key.publicKey(), node.members())
                                 .orElse(""),
                 type.getAnnotation(Personal.class).value());
-        ClassRules rules = node.rules(of);
+        ClassRules rules = awaitConsent(of, now -> now.isHeldBy(node.key.publicKey()) && hasEnoughHolders(now, of));
         if (!rules.isHeldBy(node.key.publicKey())) {
             throw new LedgerException("this node is no holder of " + of.name() + " of " + of.organisation()
-                    + "; send the call through one");
+                    + "; send the call through one" + withoutConsent(rules));
+        } else if (!rules.invited().isEmpty() && !hasEnoughHolders(rules, of)) {
+            throw new LedgerBusyException(
+                    "too few nodes hold " + of.name() + " of " + of.organisation() + withoutConsent(rules));
         }
         node.awaitCurrent();
         List<?> payer = requireQuota(node.ledger.nodeId(), sender);
@@ -95,6 +104,41 @@ final class Depositor {
             node.unnamed.remove(bare.commitment());
             throw e;
         }
+    }
+
+    /** The nodes that a new class names need a moment to check in. A node that will not hold the class does not wait. */
+    private ClassRules awaitConsent(DataClass of, Predicate<ClassRules> suffices) throws IOException {
+        long start = node.runtime.nanoTime();
+        ClassRules rules = node.rules(of);
+        while (!suffices.test(rules)
+                && !rules.invited().isEmpty()
+                && (rules.isHeldBy(node.key.publicKey()) || willHold(rules, of))
+                && node.runtime.nanoTime() - start < CONSENT_TIME.toNanos()) {
+            node.pause(50);
+            rules = node.rules(of);
+        }
+        return rules;
+    }
+
+    private boolean willHold(ClassRules rules, DataClass of) {
+        return rules.invited().stream()
+                .filter(node::isSelf)
+                .anyMatch(self -> self.organisation().equals(of.organisation())
+                        || holdsFor.contains(of.organisation())
+                        || holdsFor.contains(AttachmentsContract.EVERY_ORGANISATION));
+    }
+
+    private static boolean hasEnoughHolders(ClassRules rules, DataClass of) {
+        return rules.isCustody(rules.present().stream().map(Custodian::node).toList(), of.organisation());
+    }
+
+    private static String withoutConsent(ClassRules rules) {
+        return rules.invited().isEmpty()
+                ? ""
+                : ". The nodes of "
+                        + rules.invited().stream().map(Custodian::organisation).toList()
+                        + " have not consented; their operators do that with the setting hold-for (in Java:"
+                        + " LedgerBuilder.holdFor)";
     }
 
     /** Completes with the first signatures that suffice; the other holders go on copying. */
@@ -145,7 +189,11 @@ final class Depositor {
             throw new MalformedException("no offer");
         }
         DepositTerms terms = offer.deposit().terms();
-        ClassRules rules = node.rules(terms.dataClass());
+        ClassRules rules = awaitConsent(
+                terms.dataClass(),
+                now -> now.isHeldBy(node.key.publicKey())
+                        && now.invited().stream()
+                                .noneMatch(other -> other.node().equals(from.key())));
         Duration left = Duration.between(node.ledger.now(), terms.validUntil());
         if (!rules.isHeldBy(from.key())
                 || !rules.isHeldBy(node.key.publicKey())

@@ -3,25 +3,24 @@ package org.tallystick.internal.attachment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.Projection;
+import org.tallystick.api.RevertedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
-import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
-import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
 import org.tallystick.contract.attachments.AttachmentRecords.Duties;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
@@ -29,48 +28,97 @@ import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contract.attachments.AttachmentRecords.LogRootOf;
-import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreLost;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.Totals;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Hash;
-import org.tallystick.model.PublicKey;
 
 /**
- * What a node does by itself, in rounds, each on a thread of its own: it erases, gives its word, keeps terms, and fetches what
- * it lacks. A host or a peer that is slow therefore delays no erasure.
+ * What a node does by itself, in rounds, each on a thread of its own: it erases, gives its word, keeps terms, and finds what
+ * it must fetch or audit. A host or a peer that is slow therefore delays no erasure.
  */
 final class HolderDuties {
-    private static final int MAX_MISSING = 1_000_000;
+    private static final Logger LOG = LoggerFactory.getLogger(HolderDuties.class);
+    private static final Duration PRESENCE_INTERVAL = Duration.ofSeconds(1);
 
-    private final HolderState node;
+    /** How far the node has come in one history of the ledger. Orders are counted by turn. */
+    private static final class Cursors {
+        final ChainAnchor anchor;
+        volatile long erased;
+        volatile long told;
+        long looked; // the last order that has been searched for this node's name
+        long entries;
+        long again = Long.MAX_VALUE; // where a further pass over the entries stands
+        boolean auditing; // whether that pass is an audit
+        long revisions;
+        long anchored;
 
-    private final Consumer<ErasureOrder> host;
-    private final AccountClient self;
-    private final IntConsumer pacer;
-    private final Map<Hash, Long> missing = new ConcurrentHashMap<>(); // with the nanosecond of the next attempt
-    private volatile Duties duties = new Duties(new Totals(0, 0, 0), Optional.empty(), false);
-    private volatile long erased;
-    private volatile long told;
-    private long entries;
-    private long revisions;
-    private long again = Long.MAX_VALUE; // where a second pass over the entries stands
-    private long anchored;
-    private long looked; // the last order that has been searched for this node's name
-
-    HolderDuties(HolderState node, Consumer<ErasureOrder> host) {
-        this.node = node;
-        this.host = host;
-        this.self = node.ledger.account(node.key);
-        this.pacer = node.pacer();
+        Cursors(ChainAnchor anchor) {
+            this.anchor = anchor;
+        }
     }
 
-    long missing() {
-        return missing.size();
+    /** The ledger, as the anchor and the store see it. */
+    private final class LedgerView implements ChainAnchor.FinalBlocks, HolderStore.Registry {
+        @Override
+        public BlockRef head() {
+            return node.ledger.head();
+        }
+
+        @Override
+        public Optional<Hash> hashAt(long height) throws IOException {
+            return node.await(node.ledger.blockHash(height));
+        }
+
+        @Override
+        public boolean accepts(CheckIn checkIn) throws IOException {
+            try {
+                call(checkIn);
+                return true;
+            } catch (RevertedException e) {
+                if (e.reason().filter(StoreLost.class::isInstance).isEmpty()) {
+                    throw e;
+                }
+                return false;
+            }
+        }
+
+        @Override
+        public StoreMark recorded() throws IOException {
+            return look().store();
+        }
+    }
+
+    private final HolderState node;
+    private final HolderOptions options;
+    private final Replicator replicator;
+    private final CustodyAuditor auditor;
+    private final AccountClient self;
+    private final LedgerView view = new LedgerView();
+    private final CheckInSchedule checkIns;
+    private volatile Duties duties = new Duties(new Totals(0, 0, 0, 0), Optional.empty(), StoreMark.NONE, List.of());
+    private volatile Cursors cursors;
+    private long presentAt; // in nanoseconds; on the thread that erases, as what follows
+    private long consentRevision = -1;
+    private List<String> holdsFor = List.of();
+
+    HolderDuties(HolderState node, HolderOptions options, Replicator replicator, CustodyAuditor auditor) {
+        this.node = node;
+        this.options = options;
+        this.replicator = replicator;
+        this.auditor = auditor;
+        this.self = node.ledger.account(node.key);
+        this.checkIns = new CheckInSchedule(node.store, view, node.runtime::nanoTime);
+        this.cursors = new Cursors(new ChainAnchor(view));
+        this.presentAt = node.runtime.nanoTime();
     }
 
     long openOrders() {
-        return Math.max(0, duties.totals().orders() - Math.min(erased, told));
+        Cursors at = cursors;
+        return Math.max(0, duties.totals().turns() - Math.min(at.erased, at.told));
     }
 
     long registered() {
@@ -82,59 +130,98 @@ final class HolderDuties {
     }
 
     private Duties look() throws IOException {
-        duties = node.ask(new DutiesOf(self.id(), node.ledger.now()));
+        duties = node.ask(new DutiesOf(self.id()));
         return duties;
     }
 
-    private ErasureOrder order(long number) throws IOException {
-        return node.ask(new ReceiptOf(number)).orElseThrow().order();
+    private ErasureOrder order(long turn) throws IOException {
+        return node.ask(new OrderInTurn(turn)).orElseThrow();
     }
 
     /** Every start goes through all orders, since files may have been put back. */
     void erase() throws IOException {
+        if (!cursors.anchor.holds()) {
+            startOver();
+        }
         long absences = node.absences.get();
-        boolean isHolder = look().confirmed().isPresent();
+        boolean isNamed = look().confirmed().isPresent();
+        if (node.runtime.nanoTime() - presentAt >= PRESENCE_INTERVAL.toNanos() && isNamed) {
+            node.files.requirePresent();
+            presentAt = node.runtime.nanoTime();
+        }
         carryOut();
-        if (isHolder && node.caughtUp != absences && node.ledger.health().isRunning()) {
-            call(new Confirm(0)); // once a new transaction is final here, so is every order before it
+        if (isNamed && node.ledger.health().isRunning()) {
+            checkIn(absences);
+        }
+        readEntries();
+        if (cursors.anchor.holds() && node.isCurrent()) {
+            removeUnnamed();
+            checkIns.afterNewFiles(holdsFor);
+        }
+    }
+
+    private void startOver() {
+        LOG.warn(
+                "the ledger no longer has a block that the attachments relied on; all orders and entries are read again");
+        node.absences.incrementAndGet();
+        cursors = new Cursors(new ChainAnchor(view));
+        consentRevision = -1;
+        node.markAllUnnamed();
+        replicator.missing.clear();
+        auditor.unaudited.clear();
+        auditor.findings.clear();
+    }
+
+    private void checkIn(long absences) throws IOException {
+        if (consentRevision != duties.totals().revisions() || node.caughtUp != absences) {
+            Set<String> names = new TreeSet<>(options.holdsFor());
+            node.organisationOf(node.key.publicKey(), node.members()).ifPresent(names::add);
+            holdsFor = List.copyOf(names);
+            consentRevision = duties.totals().revisions();
+        }
+        if (node.caughtUp != absences || !holdsFor.equals(duties.holdsFor())) {
+            checkIns.now(holdsFor); // once a new transaction is final here, so is every order before it
             look();
             if (carryOut()) {
-                node.log.begin();
                 node.caughtUp = absences;
             }
         }
-        readEntries();
-        if (node.isCurrent()) {
-            removeUnnamed();
-        }
     }
 
-    /** Returns whether all orders have been carried out. */
+    /** Returns whether all orders have been carried out. An order counts as that only when none of its files is still arriving. */
     private boolean carryOut() throws IOException {
+        Cursors at = cursors;
+        long last = duties.totals().turns();
         List<Hash> here = new ArrayList<>();
-        long upTo = erased;
-        for (long number = erased + 1; number <= duties.totals().orders(); number++) {
-            List<Hash> named = order(number).commitments();
-            upTo += upTo == number - 1 && named.stream().noneMatch(node.arriving::contains) ? 1 : 0;
+        long upTo = at.erased;
+        for (long turn = at.erased + 1; turn <= last; turn++) {
+            List<Hash> named = order(turn).commitments();
+            if (upTo == turn - 1 && named.stream().noneMatch(node.arriving::contains)) {
+                upTo = turn;
+            }
             named.stream().filter(node.files.all()::contains).forEach(here::add);
-            named.forEach(missing::remove);
+            named.forEach(replicator.missing::remove);
+            named.forEach(auditor::forget);
         }
         node.files.erase(here);
-        erased = upTo;
-        return upTo >= duties.totals().orders();
+        at.erased = upTo;
+        return upTo >= last;
     }
 
-    /** Finds what has been named, and what this node lacks; from the beginning when holders have changed. */
+    /** Finds what has been named, and what this node lacks; from the beginning when holders have changed, and for an audit. */
     private void readEntries() throws IOException {
-        if (again >= entries) { // a pass ends before the next begins
-            again = revisions == duties.totals().revisions() || entries == 0 ? Long.MAX_VALUE : 0;
-            revisions = duties.totals().revisions();
+        Cursors at = cursors;
+        if (at.again >= at.entries) { // a pass ends before the next begins
+            at.auditing = at.entries > 0 && auditor.beginsAudit();
+            boolean revised = at.entries > 0 && at.revisions != duties.totals().revisions();
+            at.again = revised || at.auditing ? 0 : Long.MAX_VALUE;
+            at.revisions = duties.totals().revisions();
         }
-        entries = readEntries(entries);
-        again = readEntries(again);
+        at.entries = readEntries(at.entries, false);
+        at.again = readEntries(at.again, at.auditing);
     }
 
-    private long readEntries(long from) throws IOException {
+    private long readEntries(long from, boolean auditing) throws IOException {
         long next = from;
         Map<DataClass, Boolean> holds = new HashMap<>();
         for (int page = 0;
@@ -147,13 +234,12 @@ final class HolderDuties {
                     holds.put(entry.terms().dataClass(), node.rules(entry).isHeldBy(node.key.publicKey()));
                 }
                 node.unnamed.remove(entry.commitment());
-                if (missing.size() < MAX_MISSING
-                        && entry.erasure().isEmpty()
-                        && holds.get(entry.terms().dataClass())
-                        && !node.files.hasSound(entry.commitment())) {
-                    missing.putIfAbsent(
-                            entry.commitment(),
-                            node.runtime.nanoTime() + TimeUnit.SECONDS.toNanos(1)); // its offer may be under way
+                boolean isDuty =
+                        entry.erasure().isEmpty() && holds.get(entry.terms().dataClass());
+                if (isDuty && !node.files.hasSound(entry.commitment())) {
+                    replicator.lacks(entry);
+                } else if (isDuty && auditing) {
+                    auditor.include(entry);
                 }
                 next++;
             }
@@ -167,7 +253,7 @@ final class HolderDuties {
         long lastBlock = node.ledger.head().timestamp().toEpochMilli();
         List<Hash> unwanted = new ArrayList<>();
         boolean needsBlock = false;
-        for (Hash commitment : entries < duties.totals().entries() ? Set.<Hash>of() : node.unnamed.keySet()) {
+        for (Hash commitment : cursors.entries < duties.totals().entries() ? Set.<Hash>of() : node.unnamed.keySet()) {
             long validUntil = node.files
                     .find(commitment)
                     .map(SealedFiles.SealedFile::validUntil)
@@ -191,22 +277,22 @@ final class HolderDuties {
 
     /** The word is given only when the host and the projection have deleted what they derived. */
     void confirm() throws IOException {
+        Cursors at = cursors;
         long projected = node.ledger.head().height()
                 - node.ledger
                         .service(Projection.class)
                         .map(lists -> lists.lag().blocks())
                         .orElse(0L);
-        for (long number = told + 1; number <= erased; number++) {
-            host.accept(order(number));
-
-            told = number;
+        for (long turn = at.told + 1; turn <= at.erased && at == cursors; turn++) {
+            options.onErased().accept(order(turn));
+            at.told = turn;
         }
         if (duties.confirmed().isEmpty() || !node.isCurrent()) {
             return;
         }
-        long upTo = Math.max(looked, duties.confirmed().orElse(0L));
+        long upTo = Math.max(at.looked, duties.confirmed().orElse(0L));
         boolean named = false;
-        while (upTo < Math.min(erased, told)) {
+        while (upTo < Math.min(at.erased, at.told)) {
             ErasureOrder next = order(upTo + 1);
             if (next.height() > projected) {
                 break;
@@ -214,10 +300,11 @@ final class HolderDuties {
             named |= next.holders().stream().anyMatch(node::isSelf);
             upTo++;
         }
-        if (named) {
+        if (named && at.anchor.holds()) {
+            node.files.requirePresent();
             call(new Confirm(upTo));
         }
-        looked = upTo;
+        at.looked = upTo;
     }
 
     /** Orders what is due, and anchors the logs of past days. */
@@ -225,60 +312,20 @@ final class HolderDuties {
         if (!node.isCurrent()) {
             return;
         }
-        if (duties.due()) {
-            call(new Expire());
-            node.pause(1_000);
+        Cursors at = cursors;
+        List<String> due = node.ask(new DueFor(self.id(), node.ledger.now()));
+        for (String organisation : due) {
+            call(new Expire(organisation));
         }
-        for (Optional<Long> day = node.log.pastDayAfter(anchored);
+        node.pause(due.isEmpty() ? 0 : 1_000);
+        for (Optional<Long> day = node.log.pastDayAfter(at.anchored);
                 day.isPresent();
-                day = node.log.pastDayAfter(anchored)) {
+                day = node.log.pastDayAfter(at.anchored)) {
             if (node.ask(new LogRootOf(self.id(), day.get())).isEmpty()) {
                 call(new AnchorLog(day.get(), node.log.root(day.get())));
             }
-            anchored = day.get();
+            at.anchored = day.get();
         }
         node.log.removeOld(node.ledger.head().timestamp());
-    }
-
-    void fetch() throws IOException {
-        node.files.damaged().forEach(commitment -> missing.putIfAbsent(commitment, node.runtime.nanoTime()));
-        Set<PublicKey> failed = new HashSet<>(); // these are asked last
-        for (Map.Entry<Hash, Long> next : List.copyOf(missing.entrySet())) {
-            if (node.runtime.nanoTime() - next.getValue() >= 0 && node.isCurrent()) {
-                if (node.files.hasSound(next.getKey())
-                        || node.files.verify(next.getKey())
-                        || fetch(next.getKey(), failed)) {
-                    missing.remove(next.getKey());
-                } else {
-                    missing.replace(next.getKey(), node.runtime.nanoTime() + TimeUnit.SECONDS.toNanos(5));
-                }
-            }
-        }
-    }
-
-    private boolean fetch(Hash commitment, Set<PublicKey> failed) throws IOException {
-        Registration entry = node.ask(new EntryOf(commitment))
-                .filter(one -> one.erasure().isEmpty())
-                .orElse(null);
-        ClassRules rules = entry == null ? null : node.rules(entry);
-        if (rules == null || !rules.isHeldBy(node.key.publicKey())) {
-            return true;
-        }
-        for (PublicKey holder : rules.holders().stream()
-                .filter(one -> !node.isSelf(one))
-                .map(Custodian::node)
-                .sorted(Comparator.comparing(failed::contains))
-                .toList()) {
-            try {
-                new AttachmentClient(node)
-                        .copy(holder, commitment, entry.terms().validUntil(), pacer);
-                failed.remove(holder);
-                return true;
-            } catch (IOException e) {
-                failed.add(holder);
-            }
-        }
-        node.pause(10);
-        return false;
     }
 }

@@ -20,6 +20,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -41,6 +42,7 @@ final class HolderState {
     final Ledger ledger;
     final PrivateKey key;
     final NodeRuntime runtime;
+    final HolderStore store;
     final SealedFiles files;
     final ReadingLog log;
     final SealedChannel channel;
@@ -61,15 +63,39 @@ final class HolderState {
 
     private volatile long seenAt;
 
-    HolderState(Ledger ledger, PrivateKey key, NodeRuntime runtime, SealedFiles files, ReadingLog log) {
+    HolderState(Ledger ledger, PrivateKey key, NodeRuntime runtime, HolderStore store) {
         this.ledger = ledger;
         this.key = key;
         this.runtime = runtime;
-        this.files = files;
-        this.log = log;
+        this.store = store;
+        this.files = store.files();
+        this.log = store.log();
         this.channel = new SealedChannel((AttachmentLink) ledger, runtime, ledger.chainId());
         this.seenAt = runtime.nanoTime();
-        files.all().forEach(commitment -> unnamed.put(commitment, List.of()));
+        markAllUnnamed();
+    }
+
+    /** An attachment that this node should hold, with the rules of its class. */
+    record Duty(Registration entry, ClassRules rules) {}
+
+    /** Until the register has been read, no file counts as named. */
+    void markAllUnnamed() {
+        files.all().forEach(commitment -> unnamed.putIfAbsent(commitment, List.of()));
+    }
+
+    /** Empty unless the attachment is registered, not erased, and of a class that this node holds. */
+    Optional<Duty> duty(Hash commitment) throws IOException {
+        Optional<Registration> entry =
+                ask(new EntryOf(commitment)).filter(found -> found.erasure().isEmpty());
+        if (entry.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Duty(entry.get(), rules(entry.get())))
+                .filter(duty -> duty.rules().isHeldBy(key.publicKey()));
+    }
+
+    boolean mayWork() {
+        return closing.getCount() > 0 && isCurrent();
     }
 
     /** Whether the node has all orders; must be asked more often than every five seconds, or it counts as frozen. */
@@ -145,6 +171,7 @@ final class HolderState {
         Optional<Directory> members = members();
         return new ClassRules(
                 set.days(),
+                set.callOffHours(),
                 set.holders().stream()
                         .map(one -> organisationOf(one.node(), members).isPresent()
                                 ? one
@@ -153,6 +180,7 @@ final class HolderState {
                                         one.organisation(),
                                         one.until().or(() -> Optional.of(ledger.now()))))
                         .toList(),
+                set.invited(),
                 set.grants());
     }
 

@@ -1,6 +1,8 @@
 package org.tallystick.internal.attachment;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.tallystick.crypto.AesGcm;
 import org.tallystick.crypto.Sha256;
@@ -20,7 +23,8 @@ import org.tallystick.spi.storage.KeyVault;
  * The keys of attachments, in slots. A page has 256 keys under a key of its own; the index has the keys of the pages under the root.
  * Slots get their keys ahead, so storing writes no key. Destroying one rewrites its page and the index under new keys, and takes
  * effect when the vault takes the new root. A file is named by the hash of its key, so the root alone says which files count.
- * For one thread at a time.
+ * The index begins with the store's label. The root is replaced only while the vault has the root, and the store the index, that
+ * this ring has read. For one thread at a time.
  */
 public final class KeyRing {
     static final int PAGE = 256;
@@ -31,29 +35,111 @@ public final class KeyRing {
     private final AttachmentStore store;
     private final KeyVault vault;
     private final Map<String, Long> files = new HashMap<>();
+    private Optional<byte[]> root = Optional.empty();
+    private StoreLabel label = StoreLabel.NONE;
     private byte[] index = {};
     private List<byte[]> pages = List.of();
-    private boolean inDoubt = true; // whether the vault may have another root than that of this index
+    private boolean inDoubt; // whether the vault may have another root than that of this index
 
+    /**
+     * Reads the keys, and writes nothing. Without a root key and without attachments the ring is empty.
+     *
+     * @throws IOException also if the vault and the files do not belong together
+     */
     public KeyRing(AttachmentStore store, KeyVault vault, Map<String, Long> found) throws IOException {
+        this(store, vault);
+        note(found);
+        load();
+        if (root.isEmpty() && found.keySet().stream().anyMatch(name -> name.startsWith(SealedFiles.PREFIX))) {
+            throw new StoreLoss(
+                    "there are attachments, but the vault has no root key", "files " + new TreeSet<>(found.keySet()));
+        }
+    }
+
+    private KeyRing(AttachmentStore store, KeyVault vault) {
         this.store = store;
         this.vault = vault;
+    }
+
+    /** Makes an empty ring, and destroys whatever keys the vault and the store had. */
+    static KeyRing replacingLost(AttachmentStore store, KeyVault vault, Map<String, Long> found, StoreLabel label)
+            throws IOException {
+        KeyRing ring = new KeyRing(store, vault);
+        ring.note(found);
+        ring.commit(ring.write(label.encode()), label, new byte[0], List.of());
+        return ring;
+    }
+
+    private void note(Map<String, Long> found) {
         found.keySet().stream()
                 .filter(name -> name.startsWith(PREFIX))
                 .forEach(name -> files.put(name, found.get(name)));
-        load();
     }
 
     private void load() throws IOException {
-        Optional<byte[]> root = vault.root().filter(key -> files.containsKey(name(key)));
-        byte[] read = root.isPresent() ? read(root.get()) : new byte[0];
-        List<byte[]> all = new ArrayList<>();
-        for (int page = 0; page < read.length / KEY; page++) {
-            all.add(read(at(read, page)));
+        Optional<byte[]> inVault = vault.root();
+        if (inVault.isPresent()) {
+            byte[] read = read(inVault.get(), inVault.get());
+            byte[] pageKeys = Arrays.copyOfRange(read, StoreLabel.SIZE, read.length);
+            List<byte[]> all = new ArrayList<>();
+            for (int page = 0; page < pageKeys.length / KEY; page++) {
+                all.add(read(at(pageKeys, page), inVault.get()));
+            }
+            root = inVault;
+            label = StoreLabel.decode(read);
+            index = pageKeys;
+            pages = all;
+        } else if (root.isPresent()) {
+            throw new Vanished("vault");
         }
-        index = read;
-        pages = all;
         inDoubt = false;
+    }
+
+    private void resolveDoubt() throws IOException {
+        if (inDoubt) {
+            load();
+        }
+    }
+
+    /** The vault or the store has disappeared, or has been exchanged, since it was opened. */
+    static final class Vanished extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Vanished(String part) {
+            super("The " + part
+                    + " of the attachments is no longer the one that this node has opened. The node gives no"
+                    + " word for erasures meanwhile. Mount it again, or restart the node to declare its loss.");
+        }
+    }
+
+    /** Throws unless the store still has this ring's index. */
+    void requireVolume() throws IOException {
+        resolveDoubt();
+        if (root.isPresent()) {
+            try {
+                store.read(name(root.get()), 0, 1);
+            } catch (IOException e) {
+                throw (IOException) new Vanished("volume").initCause(e);
+            }
+        }
+    }
+
+    /** Throws unless the vault also still has this ring's root. */
+    void requirePresent() throws IOException {
+        requireVolume();
+        if (!MessageDigest.isEqual(vault.root().orElse(new byte[0]), root.orElse(new byte[0]))) {
+            throw new Vanished("vault");
+        }
+    }
+
+    StoreLabel label() throws IOException {
+        resolveDoubt();
+        return label;
+    }
+
+    /** Replaces the label, and the root key with it. */
+    void relabel(StoreLabel next) throws IOException {
+        renew(new BitSet(), next);
     }
 
     /** The number of slots. */
@@ -63,17 +149,17 @@ public final class KeyRing {
 
     /** The key in a slot. */
     public byte[] key(int slot) throws IOException {
-        if (inDoubt) {
-            load();
-        }
+        resolveDoubt();
         return at(pages.get(slot / PAGE), slot % PAGE);
     }
 
     /** Gives slots new keys, and destroys the old ones. The slot {@link #size()} adds a page. */
     void renew(BitSet slots) throws IOException {
-        if (inDoubt) {
-            load();
-        }
+        renew(slots, label());
+    }
+
+    private void renew(BitSet slots, StoreLabel nextLabel) throws IOException {
+        requirePresent();
         List<byte[]> next = new ArrayList<>(pages);
         if (slots.length() > size()) {
             next.add(AesGcm.random(PAGE * KEY));
@@ -86,14 +172,25 @@ public final class KeyRing {
             next.set(page, keys);
             System.arraycopy(write(keys), 0, nextIndex, page * KEY, KEY);
         }
-        byte[] root = write(nextIndex);
+        byte[] nextRoot = write(ByteBuffer.allocate(StoreLabel.SIZE + nextIndex.length)
+                .put(nextLabel.encode())
+                .put(nextIndex)
+                .array());
+        requirePresent(); // or the new files may have gone to another volume
+        commit(nextRoot, nextLabel, nextIndex, next);
+    }
+
+    private void commit(byte[] nextRoot, StoreLabel nextLabel, byte[] nextIndex, List<byte[]> nextPages)
+            throws IOException {
         inDoubt = true;
-        vault.replace(root);
+        vault.replace(nextRoot);
+        root = Optional.of(nextRoot);
+        label = nextLabel;
         index = nextIndex;
-        pages = next;
+        pages = nextPages;
         inDoubt = false;
         Set<String> old = new HashSet<>(files.keySet());
-        old.remove(name(root));
+        old.remove(name(nextRoot));
         IntStream.range(0, pages.size()).forEach(page -> old.remove(name(at(index, page))));
         store.delete(old);
         files.keySet().removeAll(old);
@@ -110,13 +207,22 @@ public final class KeyRing {
         return key;
     }
 
-    private byte[] read(byte[] key) throws IOException {
+    private byte[] read(byte[] key, byte[] underRoot) throws IOException {
+        if (!files.containsKey(name(key))) {
+            throw new StoreLoss(
+                    "the vault has a root key, but the files that belong to it are missing; one of the two is absent, an older"
+                            + " copy or another node's",
+                    mismatch(underRoot));
+        }
         return new AesGcm(key)
-                .open(
-                        0,
-                        store.read(
-                                name(key), 0, files.getOrDefault(name(key), 0L).intValue()))
-                .orElseThrow(() -> new IOException(name(key) + " is damaged"));
+                .open(0, store.read(name(key), 0, files.get(name(key)).intValue()))
+                .filter(plain -> plain.length >= StoreLabel.SIZE)
+                .orElseThrow(() -> new StoreLoss("the file " + name(key) + " is damaged", mismatch(underRoot)));
+    }
+
+    /** Names both sides, so that the same wrong vault beside a later store is another loss. */
+    private String mismatch(byte[] underRoot) {
+        return "root " + name(underRoot) + " with " + new TreeSet<>(files.keySet());
     }
 
     private static String name(byte[] key) {

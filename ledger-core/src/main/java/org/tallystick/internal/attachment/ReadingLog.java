@@ -1,6 +1,7 @@
 package org.tallystick.internal.attachment;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -31,12 +32,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
 
-/** Who has read what at this node: a file for each day, with lines of one size. Thread-safe. */
+/**
+ * Who has read what at this node: a file for each day, with lines of one size. An index has the time since which the log is whole,
+ * and the number of lines of each day, so that a file that is absent or cut short does not pass for a quiet day. Thread-safe.
+ */
 final class ReadingLog {
     static final int MAX_ANSWER = 400;
 
     private static final int MAX_LINES_A_DAY = 1_000_000;
-    private static final String SINCE = "log-since";
+    private static final String INDEX = "log-index";
+    private static final int INDEX_DAYS = 1_024; // a day has the place of its remainder
+    private static final int PLACE = 2 * Integer.BYTES; // the day and its number of lines
+    private static final int INDEX_SIZE = Long.BYTES + INDEX_DAYS * PLACE;
     private static final int DAYS_KEPT = 731;
     private static final int MAX_RECENT = 4_096;
 
@@ -44,20 +51,45 @@ final class ReadingLog {
     private final Supplier<Instant> clock;
     private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
     private final Map<List<?>, Instant> recent = new LinkedHashMap<>();
-    private final Bytes since;
+    private volatile long since; // in Unix milliseconds
     private boolean begun;
+    private boolean intact;
     private long closed; // the last day whose root has been taken
 
     ReadingLog(AttachmentStore store, Map<String, Long> found, Supplier<Instant> clock) throws IOException {
-        this.begun = found.getOrDefault(SINCE, 0L) == Long.BYTES;
-        this.since = begun
-                ? Bytes.wrap(store.read(SINCE, 0, Long.BYTES))
-                : new CanonicalWriter(8).u64(clock.get().toEpochMilli()).toBytes();
         this.store = store;
         this.clock = clock;
         found.keySet().stream()
                 .filter(name -> name.matches("log-[0-9]{1,9}"))
                 .forEach(name -> lines.put(Long.valueOf(name.substring(4)), found.get(name) / Reading.SIZE));
+        begun = found.getOrDefault(INDEX, 0L) == INDEX_SIZE;
+        intact = begun;
+        if (begun) {
+            ByteBuffer index = ByteBuffer.wrap(store.read(INDEX, 0, INDEX_SIZE));
+            since = index.getLong();
+            while (index.hasRemaining()) {
+                long day = index.getInt();
+                intact &= index.getInt() <= lines.getOrDefault(day, 0L);
+            }
+        } else {
+            since = clock.get().toEpochMilli();
+        }
+    }
+
+    /** Whether the log has its index, and had every line that the index counts when it was opened. */
+    synchronized boolean isIntact() {
+        return intact;
+    }
+
+    private static int placeOf(long day) {
+        return Long.BYTES + (int) (day % INDEX_DAYS) * PLACE;
+    }
+
+    private void count(long day, long count) throws IOException {
+        store.write(
+                INDEX,
+                placeOf(day),
+                ByteBuffer.allocate(PLACE).putInt((int) day).putInt((int) count).array());
     }
 
     /** The line is on the disk before anything is read. */
@@ -76,6 +108,9 @@ final class ReadingLog {
         if (count == MAX_LINES_A_DAY) {
             throw new IOException("a node logs at most " + MAX_LINES_A_DAY + " readings a day");
         }
+        if (count > 0) { // throws if the file has gone meanwhile; writing would fill the gap with zeros
+            store.read("log-" + day, count * Reading.SIZE - 1, 1);
+        }
         store.write(
                 "log-" + day,
                 count * Reading.SIZE,
@@ -83,6 +118,7 @@ final class ReadingLog {
                         .line()
                         .toArray());
         lines.put(day, count + 1);
+        count(day, count + 1);
         recent.put(same, now);
         if (recent.size() > MAX_RECENT) {
             recent.remove(recent.keySet().iterator().next());
@@ -129,7 +165,7 @@ final class ReadingLog {
         }
         CanonicalWriter out = new CanonicalWriter(1_024);
         found.forEach(out::raw);
-        return out.raw(since).toBytes();
+        return out.u64(since).toBytes();
     }
 
     /** Whether an answer of {@link #about} has all readings since a time: it is not cut, and the log has not been lost. */
@@ -145,9 +181,26 @@ final class ReadingLog {
     /** Records from when this log is whole, before the node serves anything. */
     synchronized void begin() throws IOException {
         if (!begun) {
-            store.write(SINCE, 0, since.toArray());
-            begun = true;
+            writeIndex(since);
         }
+    }
+
+    /** After a loss: keeps the lines that are left, and claims to be whole only from now on. */
+    synchronized void restart() throws IOException {
+        writeIndex(clock.get().toEpochMilli());
+    }
+
+    private void writeIndex(long wholeSince) throws IOException {
+        ByteBuffer index = ByteBuffer.allocate(INDEX_SIZE).putLong(wholeSince);
+        lines.forEach((day, count) ->
+                index.position(placeOf(day)).putInt(day.intValue()).putInt(count.intValue()));
+        store.put(out -> {
+            out.write(index.array());
+            return INDEX;
+        });
+        since = wholeSince;
+        intact = true;
+        begun = true;
     }
 
     /** The first day with readings after one, if it has been over for a minute. */
@@ -167,9 +220,12 @@ final class ReadingLog {
     }
 
     /** By the time of a block, which one wrong clock cannot move. */
-    void removeOld(Instant lastBlock) throws IOException {
+    synchronized void removeOld(Instant lastBlock) throws IOException {
         Set<Long> old =
                 lines.headMap(AttachmentsContract.dayOf(lastBlock) - DAYS_KEPT).keySet();
+        for (long day : old) {
+            count(day, 0);
+        }
         store.delete(old.stream().map(day -> "log-" + day).toList());
         old.clear();
     }

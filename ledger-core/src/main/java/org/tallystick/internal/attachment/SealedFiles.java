@@ -27,7 +27,9 @@ import org.tallystick.spi.storage.KeyVault;
 
 /** This node's attachments, each encrypted with the key of a slot. A file's name has all that must be known of it. Thread-safe. */
 public final class SealedFiles {
-    private static final int MAX_FILES = 2_000_000;
+    static final int MAX_FILES = 2_000_000;
+    static final String PREFIX = "data-";
+
     private static final int SEALED_CHUNK = AttachmentContent.CHUNK + AesGcm.OVERHEAD;
 
     private final AttachmentStore store;
@@ -35,6 +37,7 @@ public final class SealedFiles {
     private final Map<Hash, SealedFile> held = new ConcurrentHashMap<>();
     private final Set<Hash> damaged = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong written = new AtomicLong();
     private final BitSet taken = new BitSet(); // guarded by this, as what follows
     private final BitSet spoiled = new BitSet(); // free, but its key may have encrypted something
     private final Set<String> strays = new HashSet<>(); // files in such slots
@@ -47,15 +50,19 @@ public final class SealedFiles {
     /** A file; {@code validUntil} is that of its deposit, in Unix milliseconds. */
     record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, long size) {
         String name() {
-            return "data-" + commitment + "-" + slot + "-" + validUntil + "-" + keyMark;
+            return PREFIX + commitment + "-" + slot + "-" + validUntil + "-" + keyMark;
         }
     }
 
     public SealedFiles(AttachmentStore store, KeyVault vault, Map<String, Long> found) throws IOException {
+        this(store, new KeyRing(store, vault, found), found);
+    }
+
+    SealedFiles(AttachmentStore store, KeyRing ring, Map<String, Long> found) throws IOException {
         this.store = store;
-        this.ring = new KeyRing(store, vault, found);
+        this.ring = ring;
         for (String name : found.keySet()) {
-            if (name.matches("data-[0-9a-f]{64}-[0-9]{1,7}-[0-9]{1,18}-[0-9a-f]{16}")) {
+            if (name.matches(PREFIX + "[0-9a-f]{64}-[0-9]{1,7}-[0-9]{1,18}-[0-9a-f]{16}")) {
                 String[] parts = name.split("-");
                 adopt(new SealedFile(
                         Hash.fromHex(parts[1]),
@@ -74,10 +81,8 @@ public final class SealedFiles {
 
     /** A file whose key has been destroyed must not touch its slot, which another may have by now. */
     private void adopt(SealedFile file) throws IOException {
-        if (file.slot() >= ring.size()) {
-            throw new IOException(
-                    "the vault does not have their key; if it is lost, delete the files data-* and keys-*, and the node fetches them again");
-        } else if (file.keyMark().equals(keyMark(file.slot()))
+        if (file.slot() < ring.size()
+                && file.keyMark().equals(keyMark(file.slot()))
                 && !(held.containsKey(file.commitment()) && verify(file.commitment()))) {
             add(file);
         } else {
@@ -91,14 +96,51 @@ public final class SealedFiles {
 
     /** Reads a whole attachment, and notes whether it is sound. */
     boolean verify(Hash commitment) {
+        return verify(commitment, size -> {});
+    }
+
+    /** The same; {@code beforeChunk} may wait. */
+    boolean verify(Hash commitment, IntConsumer beforeChunk) {
         try {
-            ChunkSource source = source(commitment);
+            ChunkSource file = source(commitment);
+            ChunkSource source = AttachmentContent.cached(index -> {
+                beforeChunk.accept(AttachmentContent.CHUNK);
+                return file.read(index);
+            });
             AttachmentContent.open(source, commitment).copy(source, OutputStream.nullOutputStream());
             damaged.remove(commitment);
             return true;
         } catch (IOException e) {
+            synchronized (this) {
+                if (held.containsKey(commitment)) {
+                    damaged.add(commitment);
+                }
+            }
             return false;
         }
+    }
+
+    /** Throws unless the store is still the one that was opened. */
+    synchronized void requireVolume() throws IOException {
+        ring.requireVolume();
+    }
+
+    /** Throws unless the store and the vault are still the ones that were opened. */
+    synchronized void requirePresent() throws IOException {
+        ring.requirePresent();
+    }
+
+    synchronized StoreLabel label() throws IOException {
+        return ring.label();
+    }
+
+    synchronized void relabel(StoreLabel next) throws IOException {
+        ring.relabel(next);
+    }
+
+    /** The number of files that have been stored since this was opened. */
+    long written() {
+        return written.get();
     }
 
     /** A later copy replaces an earlier one. */
@@ -123,6 +165,7 @@ public final class SealedFiles {
     }
 
     private synchronized int takeSlot() throws IOException {
+        ring.requireVolume();
         int slot = taken.nextClearBit(0);
         if (slot >= MAX_FILES) {
             throw new IOException("a node holds at most " + MAX_FILES + " attachments");
@@ -157,6 +200,7 @@ public final class SealedFiles {
                         sealing.size));
                 return file.get().name();
             });
+            requireVolume();
         } catch (IOException | RuntimeException | Error e) {
             synchronized (this) {
                 spoil(slot);
@@ -165,6 +209,7 @@ public final class SealedFiles {
             throw e;
         }
         add(file.get());
+        written.incrementAndGet();
         return content.get();
     }
 

@@ -25,6 +25,11 @@ public final class StorageException extends LedgerException {
         CORRUPT,
         /** The medium is full, read-only or failing, or failed before. */
         IO,
+        /**
+         * A store that this node has used is absent, or has been replaced by an older or foreign copy. Nothing was changed. The
+         * message has the code with which the operator can declare the loss.
+         */
+        LOST,
         /** The store, or the snapshot, has been closed. */
         CLOSED
     }

@@ -78,7 +78,7 @@ class SealedFilesTest {
         assertThat(read(open().source(inItsSlot), inItsSlot)).hasSize(3);
         disk.files.clear();
         disk.files.putAll(before);
-        assertThatThrownBy(this::open).hasMessageContaining("the vault does not have their key");
+        assertThatThrownBy(this::open).hasMessageContaining("the files that belong to it are missing");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 // Personal data beside the ledger: a person's own, the retention classes, and erasure orders.
-import { account, action, badge, card, commas, download, el, facts, lines, link, live, note, number, output, problem, session, short, t, time, title } from './parts.js';
+import { account, action, badge, card, commas, download, el, facts, lines, link, live, note, number, output, problem, refresh, session, short, t, time, title } from './parts.js';
+import { send } from './forms.js';
 
 const ask = (name, fields) => session.client.query('attachments', name, fields);
 const holders = all => commas([...new Set(all.map(one => one.organisation))].map(name => el('bdi', name)));
@@ -22,9 +23,10 @@ async function content(commitment) {
   return note('good', facts(...fields.map(one => [title(null, one.name), plain(JSON.parse(one.json))]), ...blobs.map(name => [title(null, name), file(name)])), result);
 }
 
-function holding({ entry: { commitment, terms, since, until, holds, replacedBy, erasure }, holders: all, readings, unanswered }) {
+function holding({ entry: { commitment, terms, since, until, holds, replacedBy, erasure, pendingOrder }, holders: all, readings, unanswered }) {
   const result = output();
-  const state = erasure ? badge('warn', 'ordered') : holds.length ? badge('warn', 'frozen') : replacedBy && badge('warn', 'replaced');
+  const state = erasure ? badge('warn', 'ordered') : pendingOrder ? badge('warn', 'willBeErased')
+    : holds.length ? badge('warn', 'frozen') : replacedBy && badge('warn', 'replaced');
   return card([title(null, terms.kind), ' ', state],
     facts([t('responsible'), el('bdi', terms.dataClass.organisation)], [t('heldBy'), holders(all)], [t('since'), time(since)],
       [t('keptUntil'), erasure ? null : holds.length ? t('caseEnds') : time(until)], [t('id'), short(commitment)]),
@@ -40,20 +42,60 @@ export async function me({ after } = {}) {
     : card(null, t('nothingHeld')), holdings.length === 100 && link(`me?after=${holdings.at(-1).entry.commitment}`, t('next'))];
 }
 
+async function retentionClass({ key }) {
+  const rules = await ask('RulesOf', { dataClass: key });
+  const entries = `contracts/attachments/entries?where=value.terms.dataClass.name:eq:${encodeURIComponent(key.name)}`;
+  const grant = ({ role, purpose, until }) => el('div', t('grant', el('bdi', role), el('bdi', purpose), time(until)));
+  return [el('strong', link(entries, key.name)), facts(
+    [t('responsible'), el('bdi', key.organisation)],
+    [t('heldBy'), rules.holders.length ? holders(rules.holders) : t('none')],
+    [t('notConsented'), rules.invited.length ? holders(rules.invited) : null],
+    [t('term'), t('days', number(rules.days))],
+    [t('callOffPeriod'), rules.callOffHours > 0 ? t('hours', number(rules.callOffHours)) : t('none')],
+    [t('readers'), rules.grants.length ? rules.grants.map(grant) : t('none')])];
+}
+
 async function classes() {
   const { rows } = await session.client.list('attachments', 'classes');
-  return lines(rows.map(({ key, value }) => [el('strong', link(`contracts/attachments/entries?where=value.terms.dataClass.name:eq:${encodeURIComponent(key.name)}`, key.name)),
-    facts([t('responsible'), el('bdi', key.organisation)], [t('heldBy'), holders(value.holders)], [t('term'), t('days', number(value.days))],
-      [t('readers'), value.grants.length ? value.grants.map(one => el('div', t('grant', el('bdi', one.role), el('bdi', one.purpose), time(one.until)))) : t('none')])]));
+  return lines(await Promise.all(rows.map(retentionClass)));
+}
+
+function holderWord({ holder, word, loss }) {
+  const state = loss ? badge('warn', 'erasedButLost') : word ? badge('good', 'erased') : badge('bad', 'noWord');
+  return el('p.between', el('bdi', holder.organisation), state);
+}
+
+function callOffButton(order, result) {
+  return action('callOff', result, async () => {
+    try {
+      return await send('attachments', 'CallOff', { order: order.number });
+    } finally {
+      result.focus(); // a region that has the focus is not refreshed
+      await refresh();
+    }
+  });
+}
+
+function erasureOrder({ order, words }, result) {
+  const cause = title(session.client.contracts.get('attachments'), `ErasureCause.${order.cause}`);
+  const given = el('small', t('orderedBy', time(order.at), cause, order.commitments.length));
+  if (order.status === 'CALLED_OFF') {
+    return [el('strong', t('orderCalledOff', order.number)), given];
+  }
+  if (order.status === 'PENDING') {
+    const button = session.key && order.cause !== 'MAJORITY' && callOffButton(order, result);
+    return [el('strong', t('orderPending', order.number)), given, el('p', t('callOffUntil', time(order.dueAt))), button];
+  }
+  const done = words.filter(({ word, loss }) => word && !loss).length;
+  const heading = el('strong', t('order', order.number, done, words.length));
+  return [heading, given, words.map(holderWord), receipt(order.number, result)];
 }
 
 async function orders(before, result) {
-  const last = before ? before - 1 : +(await ask('DutiesOf', { node: session.together, now: 0 })).totals.orders;
+  const last = before ? before - 1 : +(await ask('DutiesOf', { node: session.together })).totals.orders;
   const all = await Promise.all(Array.from({ length: Math.min(last, 5) }, (_, i) => ask('ReceiptOf', { order: last - i })));
-  return [lines(all.filter(Boolean).map(({ order, words }) => [el('strong', t('order', order.number, words.filter(one => one.word).length, words.length)),
-    el('small', t('orderedBy', time(order.at), title(session.client.contracts.get('attachments'), `ErasureCause.${order.cause}`), order.commitments.length)),
-    words.map(({ holder, word }) => el('p.between', el('bdi', holder.organisation), word ? badge('good', 'erased') : badge('bad', 'noWord'))),
-    receipt(order.number, result)]), 'nothingYet'), last > 5 && link(`data?before=${last - 4}`, t('next'))];
+  return [lines(all.filter(Boolean).map(found => erasureOrder(found, result)), 'nothingYet'),
+    last > 5 && link(`data?before=${last - 4}`, t('next'))];
 }
 
 export async function data({ before }) {

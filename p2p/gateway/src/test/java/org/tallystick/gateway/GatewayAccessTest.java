@@ -208,6 +208,7 @@ class GatewayAccessTest extends GatewayFixture {
                 new AttachmentRecords.SetClass(
                         new Deposit.DataClass("Town hall", "benefits"),
                         1,
+                        0,
                         List.of(ledger.nodeId().key())));
         String path = "/v1/attachments/"
                 + ledger.account(FAMILY)

@@ -358,7 +358,8 @@ abstract class ProjectionContract {
 
     static Hash deposit(Ledger ledger) {
         DataClass benefits = new DataClass("Town hall", "benefits");
-        Town.decide(ledger, new SetClass(benefits, 30, List.of(ledger.nodeId().key())));
+        Town.decide(
+                ledger, new SetClass(benefits, 30, 0, List.of(ledger.nodeId().key())));
         return ledger.account(Town.FAMILY)
                 .call(new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scan"))))))
                 .join()

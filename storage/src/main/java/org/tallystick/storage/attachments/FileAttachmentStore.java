@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,13 +18,14 @@ import java.util.stream.Stream;
 import org.tallystick.files.Interrupts;
 import org.tallystick.spi.storage.AttachmentStore;
 
-/** Attachments as files in one directory, which is made when the first is written. Leave it out of backups and snapshots. */
+/** Attachments as files in one directory, which is made when the first is written, and never again while this instance is in use. Leave it out of backups and snapshots. */
 public final class FileAttachmentStore implements AttachmentStore {
     private static final String DRAFT = ".draft";
     private static final long MIN_FREE = 256 << 20; // for the ledger, and for erasing
 
     private final Path directory;
     private final AtomicLong drafts = new AtomicLong();
+    private volatile boolean existed;
 
     private FileAttachmentStore(Path directory) {
         this.directory = directory.toAbsolutePath();
@@ -37,7 +39,8 @@ public final class FileAttachmentStore implements AttachmentStore {
     @Override
     public Map<String, Long> open() throws IOException {
         Map<String, Long> sizes = new HashMap<>();
-        try (Stream<Path> files = Files.exists(directory) ? Files.list(directory) : Stream.empty()) {
+        existed = !Files.notExists(directory); // one that cannot be looked at is not absent
+        try (Stream<Path> files = existed ? Files.list(directory) : Stream.empty()) {
             for (Path file : files.toList()) {
                 if (file.toString().endsWith(DRAFT)) {
                     Files.delete(file);
@@ -103,11 +106,15 @@ public final class FileAttachmentStore implements AttachmentStore {
 
     private Path made() throws IOException {
         if (!Files.isDirectory(directory)) {
+            if (existed) {
+                throw new NoSuchFileException(directory.toString(), null, "the directory has disappeared");
+            }
             if (Files.getFileStore(Files.createDirectories(directory)).supportsFileAttributeView("posix")) {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             }
             sync(directory.getParent());
         }
+        existed = true;
         return directory;
     }
 

@@ -33,14 +33,14 @@ public final class FileKeyVault implements KeyVault {
         this.passphrase = passphrase.clone();
     }
 
-    /** In a file that is made with the first attachment. */
+    /** In a file that is made when the node becomes a holder. */
     public static FileKeyVault at(Path file, char[] passphrase) {
         return new FileKeyVault(file, passphrase);
     }
 
     @Override
     public Optional<byte[]> root() throws IOException {
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) { // one that cannot be looked at is not absent
             return Optional.empty();
         }
         byte[] all = Arrays.copyOf(Files.readAllBytes(file), SALT + AesGcm.KEY_SIZE + AesGcm.OVERHEAD);

@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.files.Interrupts;
 import org.tallystick.model.Hash;
@@ -26,8 +27,11 @@ import org.tallystick.spi.storage.StorageException;
 public final class RocksDbStorage implements Storage {
     private final Path directory;
     private final RocksDbOptions options;
+    private final Optional<StoreWitness> witness;
+    private volatile boolean opened;
 
-    private RocksDbStorage(Path directory, RocksDbOptions options) {
+    private RocksDbStorage(Path directory, RocksDbOptions options, Optional<StoreWitness> witness) {
+        this.witness = witness;
         this.directory = directory.toAbsolutePath().normalize();
         this.options = Objects.requireNonNull(options, "options");
     }
@@ -39,7 +43,25 @@ public final class RocksDbStorage implements Storage {
 
     /** Keeps the ledger in a directory, with the given limits. */
     public static RocksDbStorage at(Path directory, RocksDbOptions options) {
-        return new RocksDbStorage(directory, options);
+        return new RocksDbStorage(directory, options, Optional.empty());
+    }
+
+    /**
+     * The same storage, which does not take a directory that has disappeared for a new one. The first opening writes a small file.
+     * While that file exists and the database does not, opening fails as {@link StorageException.Kind#LOST}.
+     *
+     * @param file outside the directory and its volume, such as beside the node's keys
+     * @param declaredLosses codes from the message of that failure; with the right one an empty store is made, once
+     */
+    public RocksDbStorage witnessedBy(Path file, Set<String> declaredLosses) {
+        return new RocksDbStorage(
+                directory, options, Optional.of(new StoreWitness(file.toAbsolutePath(), Set.copyOf(declaredLosses))));
+    }
+
+    /** Whether a ledger has been kept here; a quarantined one is about to be replaced. */
+    private boolean hasDatabase() {
+        return !Files.notExists(directory.resolve("db").resolve("CURRENT"))
+                || Files.exists(directory.resolve("db.damaged"));
     }
 
     /** The absolute path of the ledger's directory. */
@@ -52,6 +74,9 @@ public final class RocksDbStorage implements Storage {
         Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
         try {
             DirectoryLock lock = Interrupts.shield(() -> {
+                if (witness.isPresent() && !hasDatabase()) {
+                    witness.get().requireNoneOrDeclared(directory);
+                }
                 makeDirectories();
                 return DirectoryLock.acquire(directory);
             });
@@ -83,8 +108,12 @@ public final class RocksDbStorage implements Storage {
         Directories.requireDatabaseOrNothing(databaseDirectory);
         Database database = Database.open(databaseDirectory, options, expected);
         try {
+            if (witness.isPresent()) {
+                witness.get().record();
+            }
             SegmentedJournal journal = SegmentedJournal.open(
                     directory.resolve("votes"), expected.chainId(), SegmentedJournal.Sizes.DEFAULT, lock::requireHeld);
+            opened = true;
             return new RocksDbStore(directory, lock, database, journal);
         } catch (RuntimeException | Error e) {
             database.close();
@@ -94,6 +123,11 @@ public final class RocksDbStorage implements Storage {
 
     @Override
     public void probe() {
+        if (opened && !hasDatabase()) { // or the node would reopen on an empty mount point
+            throw new StorageException(
+                    StorageException.Kind.IO,
+                    "the ledger in " + directory + " has disappeared; mount its volume again");
+        }
         try {
             Interrupts.shield(() -> {
                 Directories.probe(directory.resolve("probe.tmp"), options.writeBufferBytes());

@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
@@ -48,6 +50,7 @@ public record TownNode(
         String backups) {
     private static final String SETTINGS = "node.json";
     private static final String BLOCKS = "ledger.backup";
+    private static final String LOSS = "declared-loss";
 
     /** Reads the settings in a node's directory. */
     public static TownNode load(Path home) {
@@ -112,10 +115,12 @@ public record TownNode(
                 .contract(new Entitlement())
                 .contract(secondVersion())
                 .contract(new Casework())
+                .holdFor(Casework.TOWN)
                 .attachments(
                         FileAttachmentStore.at(home.resolve("attachments")),
                         FileKeyVault.at(home.resolve("vault"), passphrase()))
                 .service(application);
+        declaredLoss(home).ifPresent(builder::declareLoss);
 
         GatewayLimits limits =
                 new GatewayLimits(1_000, 10_000, Duration.ofSeconds(20)); // all clients share one address
@@ -126,6 +131,16 @@ public record TownNode(
                 .open();
     }
 
+    private static Optional<String> declaredLoss(Path home) {
+        try {
+            return Files.exists(home.resolve(LOSS))
+                    ? Optional.of(Files.readString(home.resolve(LOSS)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Replaces the last backup once the new one is whole. It holds no personal data. */
     void backUp(Ledger ledger) throws IOException {
         Path fresh = Path.of(backups, BLOCKS + ".new");
@@ -134,13 +149,18 @@ public record TownNode(
         Files.move(fresh, Path.of(backups, BLOCKS), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Makes a successor's directory from the backups. Once open, it fetches later blocks and all dossiers from the other nodes. */
-    public static void restore(Path backups, Path home) throws IOException {
+    /**
+     * Makes a successor's directory from the backups. Once open, it fetches later blocks and all dossiers from the other nodes.
+     *
+     * @param lossCode declares the old server's dossiers lost, which receipts for them will say
+     */
+    public static void restore(Path backups, Path home, String lossCode) throws IOException {
         LedgerStores.restore(
                 backups.resolve(BLOCKS),
                 RocksDbStorage.at(home.resolve("store")),
                 GenesisFile.load(backups.resolve("genesis.json")));
         copyFixedFiles(backups, home);
+        Files.writeString(home.resolve(LOSS), lossCode);
     }
 
     private static void copyFixedFiles(Path from, Path to) throws IOException {

@@ -107,7 +107,13 @@ export async function family({ id }) {
   claims.length > 0 && card(say('Requests', 'Aanvragen'), lines(claims.map(claimLine)))), el('div', children.map(childCard)));
 }
 
+function holderWord({ holder, word, loss }) {
+  const name = HOLDERS[holder.organisation] ?? holder.organisation;
+  if (loss) return tag('warn', `${name}: ${say('erased, but lost a store', 'gewist, maar opslag kwijt')}`);
+  return tag(word ? 'good' : 'warn', `${name}: ${word ? say('erased', 'gewist') : say('not yet', 'nog niet')}`);
+}
+
 export const erased = () => live(async () => card(null, lines((await ask('erasures')).map(({ order, words }) => [el('b', `${say('Order', 'Opdracht')} ${order.number}`), el('small', moment(order.at)),
-  row(words.map(({ holder, word }) => tag(word ? 'good' : 'warn', `${HOLDERS[holder.organisation] ?? holder.organisation}: ${word ? say('erased', 'gewist') : say('not yet', 'nog niet')}`))),
+  row(words.map(holderWord)),
   buttons([say('Download the receipt', 'Download het bewijs'), async () => download(`erasure-${order.number}.proof`, fromBase64(await ask('receipt', { order: order.number })))])])),
 el('small', say('Anyone can check a receipt, without us: ', 'Iedereen kan een bewijs controleren, zonder ons: '), el('code', 'sh examples/verify.sh erasure-1.proof --genesis genesis.json'))));

@@ -67,6 +67,20 @@ class MistakesTest extends Terminal {
     }
 
     @Test
+    void aStoreThatIsAbsentIsReplacedOnlyWhenItsLossIsDeclared() throws Exception {
+        found(false, "a");
+        start("a");
+        ok("a", "status --wait");
+        stop("a");
+        Files.move(directory.resolve("a/store"), directory.resolve("unmounted"));
+        fails("run", Exit.DAMAGED, "Mount its volume", "DECLARE_LOSS", "yes");
+        String code = type("a", "run").err().replaceFirst("(?s).*declare-loss=(\\w+).*", "$1");
+        environment.put("TALLYSTICK_DECLARE_LOSS", code);
+        start("a");
+        ok("a", "status --wait");
+    }
+
+    @Test
     void aClockTenMinutesBehindIsNamed() throws Exception {
         found(false, "a");
         Path genesis = directory.resolve("a/genesis.json");

@@ -151,7 +151,7 @@ public final class MadeUpTown implements AutoCloseable {
                 .forEach(role -> calls.add(new AccessContract.SetAdminRole(role, role + "-admin")));
         Deposit.DataClass benefits = new Deposit.DataClass(Casework.TOWN, "benefits");
         calls.add(new AttachmentRecords.SetClass(
-                benefits, 9 * 366, nodes.subList(0, 2))); // seven years after the last right
+                benefits, 9 * 366, 0, nodes.subList(0, 2))); // seven years after the last right
         calls.add(new AttachmentRecords.AllowReading(
                 benefits,
                 new AttachmentRecords.ReadGrant(
@@ -213,7 +213,15 @@ public final class MadeUpTown implements AutoCloseable {
             throw new IOException("the neighbour has taken over already");
         }
         stop(Casework.TOWN);
-        TownNode.restore(directory.resolve("backups"), successor());
+        AccountId node =
+                AccountCodec.idOf(TownNode.keys(directory.resolve("backups").resolve("node.key"))
+                        .nodeId()
+                        .key());
+        String lossCode = ledger.query(new AttachmentRecords.DutiesOf(node))
+                .join()
+                .store()
+                .lossCode();
+        TownNode.restore(directory.resolve("backups"), successor(), lossCode);
         start(Casework.TOWN);
         Parameters old = ledger.config().parameters(); // in a new epoch the restored validator may vote again
         decide(new Change.SetParameters(

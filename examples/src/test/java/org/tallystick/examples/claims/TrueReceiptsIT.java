@@ -1,0 +1,168 @@
+package org.tallystick.examples.claims;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Metrics;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Register;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.spi.storage.StorageException;
+
+/** Stores that are absent, duties that a node has not asked for, and orders that can be called off. */
+class TrueReceiptsIT extends Holders {
+    private ErasureReceipt receipt(long order) {
+        return nodes[TOWN].query(new ReceiptOf(order)).join().orElseThrow();
+    }
+
+    private void awaitHealth(int node, String part) {
+        until(() -> nodes[node].health().describe().contains(part));
+    }
+
+    private void unmount(int node, String... parts) throws IOException {
+        for (String part : parts) {
+            Files.move(
+                    home(node).resolve(part),
+                    Files.createTempDirectory(directory, "away").resolve(part));
+        }
+    }
+
+    @Test
+    void aHolderWithoutItsVolumeGivesNoWordUntilTheLossIsDeclaredAndTheReceiptShowsIt() throws IOException {
+        Hash first = claim(0);
+        Hash second = claim(0);
+        Hash stays = claim(0);
+        Path volume = home(ARCHIVE).resolve("attachments");
+        Files.move(volume, directory.resolve("volume"));
+        awaitHealth(ARCHIVE, "Mount it again");
+        awaitMissing(erase(first), "archive");
+        Files.move(directory.resolve("volume"), volume);
+        until(() -> receipt(1).isComplete());
+        assertThat(file(ARCHIVE, first)).isEmpty();
+
+        nodes[ARCHIVE].close();
+        unmount(ARCHIVE, "attachments");
+        byte[] vault = Files.readAllBytes(home(ARCHIVE).resolve("vault"));
+        StorageException refusal = catchThrowableOfType(StorageException.class, () -> open(ARCHIVE));
+        assertThat(refusal.kind()).isEqualTo(StorageException.Kind.LOST);
+        assertThat(home(ARCHIVE).resolve("vault")).hasBinaryContent(vault);
+
+        unmount(ARCHIVE, "vault", "store");
+        long order = erase(second);
+        open(ARCHIVE);
+        awaitHealth(ARCHIVE, "declare-loss=");
+        awaitMissing(order, "archive");
+        String code = lossCodeIn(nodes[ARCHIVE].health().describe());
+        open(ARCHIVE, node -> node.declareLoss(code));
+        awaitMissing(order);
+        assertThat(receipt(order).withLoss())
+                .extracting(Custodian::organisation)
+                .containsExactly("archive");
+        assertThat(receipt(order).isComplete()).isFalse();
+        until(() -> file(ARCHIVE, stays).isPresent());
+    }
+
+    /** Two holders sign for attachments that do not exist. */
+    private void registerFakes(DataClass of, int count, int... signers) {
+        DepositTerms terms = new DepositTerms(
+                "Bill",
+                of,
+                id(PARENT),
+                id(PARENT),
+                Optional.empty(),
+                nodes[TOWN].now().plusSeconds(600));
+        IntStream.range(0, count)
+                .mapToObj(i -> {
+                    Hash root = Sha256.hash(Bytes.utf8("fake " + i));
+                    byte[] message = new Deposit(terms, root, List.of())
+                            .message(nodes[TOWN].chainId())
+                            .toArray();
+                    List<TransactionSignature> custody = IntStream.of(signers)
+                            .mapToObj(node -> new TransactionSignature(
+                                    key(node).publicKey(), key(node).sign(message)))
+                            .toList();
+                    return new Register(new Deposit(terms, root, custody), "Bill", of.name());
+                })
+                .forEach(register -> call(PARENT, register));
+    }
+
+    @Test
+    void attachmentsThatDoNotExistAreNoDutyWithoutConsentAndWithItDelayOnlyTheirOrganisation() throws IOException {
+        DataClass fakes = new DataClass("neighbour", "fakes");
+        open(TOWN, node -> node.holdFor("neighbour"));
+        decide(new SetClass(fakes, 1, 0, holderKeys()));
+        until(() -> nodes[TOWN].query(new RulesOf(fakes)).join().present().size() == 2);
+        registerFakes(fakes, 20, TOWN, NEIGHBOUR);
+        awaitHealth(TOWN, "lacks 20 of the attachments that it holds for neighbour");
+        until(() ->
+                nodes[NEIGHBOUR].peers().size() == 2 && nodes[ARCHIVE].peers().size() == 2);
+        Hash real = claim(0);
+        until(() -> nodes[ARCHIVE].attachments().usage().unnamed() == 0);
+        assertThat(nodes[ARCHIVE].attachments().usage().missing()).isLessThan(20);
+
+        nodes[ARCHIVE].close();
+        Files.delete(file(ARCHIVE, real).orElseThrow());
+        open(ARCHIVE, node -> node.holdFor("neighbour"));
+        until(() -> file(ARCHIVE, real).isPresent()
+                && nodes[ARCHIVE].attachments().usage().missing() == 20);
+    }
+
+    @Test
+    void theScheduledAuditReportsACopyThatAnotherHolderLacksAndMendsItsOwn() throws IOException {
+        Hash id = claim(200_000);
+        nodes[ARCHIVE].close();
+        open(NEIGHBOUR, node -> node.auditEvery(Duration.ofSeconds(1)));
+        awaitHealth(NEIGHBOUR, "The holder archive did not show its copy of 1 ");
+        assertThat(nodes[NEIGHBOUR].operations().metrics().series())
+                .filteredOn(series -> series.family().equals("tallystick_attachments_missing_elsewhere"))
+                .extracting(Metrics.Series::value)
+                .containsExactly(1.0);
+        open(ARCHIVE);
+        until(() -> nodes[NEIGHBOUR].attachments().usage().missingElsewhere() == 0);
+
+        Path damaged = file(NEIGHBOUR, id).orElseThrow();
+        Files.write(damaged, new byte[(int) Files.size(damaged)]);
+        until(() -> !Files.exists(damaged) || copies(id) > 1);
+        assertThat(read(NEIGHBOUR, id).child()).isEqualTo(CHILD);
+    }
+
+    private long copies(Hash id) throws IOException {
+        try (Stream<Path> files = Files.list(home(NEIGHBOUR).resolve("attachments"))) {
+            return files.filter(file -> file.toString().contains(id.toHex())).count();
+        }
+    }
+
+    @Test
+    void anOrderWaitsForItsPeriodAndThenComesIntoForceByItselfUnlessItWasCalledOff() {
+        setCallOffHours(48);
+        Hash stays = claim(0);
+        Hash goes = claim(0);
+        long mistaken = erase(stays);
+        long meant = erase(goes);
+        assertThat(read(NEIGHBOUR, goes).child()).isEqualTo(CHILD);
+        callOff(mistaken);
+        later(Duration.ofHours(49), TOWN, NEIGHBOUR, ARCHIVE);
+        until(() -> receipt(meant).isComplete());
+        assertThat(file(ARCHIVE, goes)).isEmpty();
+        assertThat(read(ARCHIVE, stays).child()).isEqualTo(CHILD);
+    }
+}

@@ -1,0 +1,182 @@
+package org.tallystick.contract.attachments;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.Duties;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentRecords.HolderWord;
+import org.tallystick.contract.attachments.AttachmentRecords.LossDeclared;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
+import org.tallystick.contract.attachments.AttachmentRecords.OutOfBounds;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreLost;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.contract.attachments.AttachmentRecords.UnknownClass;
+import org.tallystick.contract.attachments.AttachmentRecords.Word;
+import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.PublicKey;
+
+/**
+ * What nodes have signed about themselves: their consent, their store, and their words. A class only names nodes; a node is its
+ * holder while it also consents, and that is decided here alone.
+ */
+record HolderRoll(
+        StateMap<AccountId, HolderStatus> nodes,
+        StateMap<OfNode, Word> words,
+        StateMap<DataClass, StoredClass> classes,
+        RegisterTotals totals) {
+    /** The most present and former holders of a class. */
+    static final int MAX_HOLDERS = 64;
+
+    /** Ended consents stay, because orders must name former holders. */
+    private static final int MAX_CONSENTS_EVER = 4 * AttachmentRecords.MAX_CONSENTS;
+
+    /** A node's consent to hold for an organisation, and when it ended. */
+    record Consent(String organisation, Optional<Instant> until) {}
+
+    /** A node that a class has named. */
+    record HolderStatus(long confirmed, StoreMark store, Optional<Instant> lastLoss, List<Consent> consents) {
+        static final HolderStatus INVITED = new HolderStatus(0, StoreMark.NONE, Optional.empty(), List.of());
+
+        List<String> holdsFor() {
+            return consents.stream()
+                    .filter(consent -> consent.until().isEmpty())
+                    .map(Consent::organisation)
+                    .toList();
+        }
+
+        /** The consent that covers an organisation longest. */
+        Optional<Consent> consentFor(String organisation) {
+            return consents.stream()
+                    .filter(consent -> consent.organisation().equals(organisation)
+                            || consent.organisation().equals(AttachmentRecords.EVERY_ORGANISATION))
+                    .max(Comparator.comparing(consent -> consent.until().orElse(Instant.MAX)));
+        }
+    }
+
+    /** The same node, a holder until a time at the latest. */
+    static Custodian endedBy(Custodian holder, Instant end) {
+        return new Custodian(
+                holder.node(),
+                holder.organisation(),
+                Optional.of(holder.until().filter(end::isAfter).orElse(end)));
+    }
+
+    /** Lets a node check in. */
+    void invite(CallContext context, PublicKey node) {
+        nodes.update(context, AccountCodec.idOf(node), HolderStatus.INVITED, same -> same);
+    }
+
+    StoredClass stored(StateReader state, DataClass of) throws ContractRevert {
+        return classes.get(state, of).orElseThrow(() -> new ContractRevert(new UnknownClass(of)));
+    }
+
+    ClassRules rules(StateReader state, DataClass of) throws ContractRevert {
+        StoredClass stored = stored(state, of);
+        List<Custodian> holders = new ArrayList<>();
+        List<Custodian> invited = new ArrayList<>();
+        for (Custodian named : stored.nodes()) {
+            Optional<Consent> consent = nodes.get(state, AccountCodec.idOf(named.node()))
+                    .flatMap(node -> node.consentFor(of.organisation()));
+            Optional<Instant> withdrawn = consent.flatMap(Consent::until);
+            if (consent.isPresent()) {
+                holders.add(withdrawn.map(end -> endedBy(named, end)).orElse(named));
+            }
+            if (named.until().isEmpty() && (consent.isEmpty() || withdrawn.isPresent())) {
+                invited.add(named);
+            }
+        }
+        return new ClassRules(stored.days(), stored.callOffHours(), holders, invited, stored.grants());
+    }
+
+    Duties duties(StateReader state, AccountId node) {
+        Optional<HolderStatus> found = nodes.get(state, node);
+        HolderStatus status = found.orElse(HolderStatus.INVITED);
+        return new Duties(totals.get(state), found.map(HolderStatus::confirmed), status.store(), status.holdsFor());
+    }
+
+    private HolderStatus sender(CallContext context) throws ContractRevert {
+        return nodes.get(context, context.sender()).orElseThrow(() -> new ContractRevert(new WrongWord()));
+    }
+
+    void checkIn(CheckIn call, CallContext context) throws ContractRevert {
+        HolderStatus old = sender(context);
+        if (!call.store().continues(old.store()) && !call.lossDeclared()) {
+            throw new ContractRevert(new StoreLost());
+        }
+        boolean isRepeated =
+                call.store().id().equals(old.store().id()) && call.store().continues(old.store());
+        Optional<Instant> lastLoss = old.lastLoss();
+        if (call.lossDeclared() && !isRepeated) {
+            lastLoss = Optional.of(context.timestamp());
+            context.emit(new LossDeclared(context.sender()));
+        }
+        HolderStatus next = new HolderStatus(
+                old.confirmed(), call.store(), lastLoss, consents(old, call.holdsFor(), context.timestamp()));
+        nodes.put(context, context.sender(), next);
+        if (!next.holdsFor().equals(old.holdsFor())) {
+            totals.countRevision(context);
+        }
+    }
+
+    private static List<Consent> consents(HolderStatus old, List<String> holdsFor, Instant now) throws ContractRevert {
+        List<Consent> consents = new ArrayList<>();
+        for (String organisation : holdsFor.stream().distinct().toList()) {
+            consents.add(new Consent(organisation, Optional.empty()));
+        }
+        for (Consent before : old.consents()) {
+            if (!holdsFor.contains(before.organisation())) {
+                consents.add(new Consent(
+                        before.organisation(), Optional.of(before.until().orElse(now))));
+            }
+        }
+        if (consents.size() > MAX_CONSENTS_EVER) {
+            throw new ContractRevert(new OutOfBounds(MAX_CONSENTS_EVER));
+        }
+        return consents;
+    }
+
+    void confirm(Confirm call, CallContext context) throws ContractRevert {
+        HolderStatus old = sender(context);
+        if (call.upTo() > totals.get(context).turns()) {
+            throw new ContractRevert(new WrongWord());
+        }
+        if (call.upTo() > old.confirmed()) {
+            nodes.put(
+                    context,
+                    context.sender(),
+                    new HolderStatus(call.upTo(), old.store(), old.lastLoss(), old.consents()));
+            words.put(
+                    context,
+                    new OfNode(context.sender(), call.upTo()),
+                    new Word(context.timestamp(), context.transactionId(), old.lastLoss()));
+        }
+    }
+
+    /** A holder's first word that covers an order. A loss counts unless it was declared before the attachments existed. */
+    HolderWord word(StateReader state, Custodian holder, ErasureOrder order) {
+        if (order.status() != OrderStatus.IN_FORCE) {
+            return new HolderWord(holder, Optional.empty(), Optional.empty());
+        }
+        AccountId node = AccountCodec.idOf(holder.node());
+        Optional<Word> word =
+                words.entries(state).under(node).after(new OfNode(node, order.turn() - 1)).first(1).stream()
+                        .findFirst()
+                        .map(StateMap.Entry::value);
+        return new HolderWord(
+                holder, word, word.flatMap(Word::lastLoss).filter(loss -> !loss.isBefore(order.heldSince())));
+    }
+}

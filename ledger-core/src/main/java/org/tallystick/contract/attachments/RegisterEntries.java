@@ -1,0 +1,59 @@
+package org.tallystick.contract.attachments;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.UnknownAttachment;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+
+/** The entries of the register, and for each organisation the ends of the terms that can expire. */
+record RegisterEntries(StateMap<Hash, Registration> entries, StateMap<Deadline, Boolean> deadlines) {
+    /** Ordered by organisation first, so that no organisation's terms wait behind another's. */
+    record Deadline(@MaxBytes(64) String organisation, Instant until, Hash commitment) {}
+
+    Optional<Registration> find(StateReader state, Hash commitment) {
+        return entries.get(state, commitment);
+    }
+
+    /** The entry of an attachment that no order in force names. */
+    Registration live(StateReader state, Hash commitment) throws ContractRevert {
+        Registration entry =
+                find(state, commitment).orElseThrow(() -> new ContractRevert(new UnknownAttachment(commitment)));
+        if (entry.erasure().isPresent()) {
+            throw new ContractRevert(new AlreadyErased(entry.erasure().get()));
+        }
+        return entry;
+    }
+
+    /** Adds or replaces an entry, and its deadline with it. */
+    void put(CallContext context, Registration entry) {
+        Optional<Deadline> before = find(context, entry.commitment()).flatMap(RegisterEntries::deadline);
+        Optional<Deadline> after = deadline(entry);
+        entries.put(context, entry.commitment(), entry);
+        if (!before.equals(after)) {
+            before.ifPresent(old -> deadlines.remove(context, old));
+            after.ifPresent(next -> deadlines.put(context, next, true));
+        }
+    }
+
+    private static Optional<Deadline> deadline(Registration entry) {
+        return entry.erasure().isEmpty() && entry.holds().isEmpty()
+                ? Optional.of(new Deadline(entry.terms().dataClass().organisation(), entry.until(), entry.commitment()))
+                : Optional.empty();
+    }
+
+    /** An organisation's entries whose term is over, the earliest first. */
+    List<Registration> due(StateReader state, String organisation, Instant now, int max) {
+        return deadlines.entries(state).under(organisation).first(max).stream()
+                .filter(row -> !row.key().until().isAfter(now))
+                .flatMap(row -> find(state, row.key().commitment()).stream())
+                .toList();
+    }
+}

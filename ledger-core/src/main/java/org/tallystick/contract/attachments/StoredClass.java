@@ -1,0 +1,27 @@
+package org.tallystick.contract.attachments;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+
+/**
+ * A retention class as its controller has set it.
+ *
+ * @param noOrderBefore where a longer call-off period ended when it was shortened
+ * @param nodes that the class names or has named, whether or not they consent
+ */
+record StoredClass(int days, int callOffHours, Instant noOrderBefore, List<Custodian> nodes, List<ReadGrant> grants) {
+    static final StoredClass NONE = new StoredClass(0, 0, Instant.EPOCH, List.of(), List.of());
+
+    /** The first moment at which a decision taken now can erase something. */
+    Instant earliestErasure(Instant now) {
+        Instant endOfPeriod = now.plus(Duration.ofHours(callOffHours));
+        return endOfPeriod.isBefore(noOrderBefore) ? noOrderBefore : endOfPeriod;
+    }
+
+    StoredClass withGrants(List<ReadGrant> next) {
+        return new StoredClass(days, callOffHours, noOrderBefore, nodes, next);
+    }
+}

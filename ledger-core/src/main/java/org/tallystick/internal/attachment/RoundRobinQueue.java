@@ -1,0 +1,55 @@
+package org.tallystick.internal.attachment;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** A bounded queue that serves its payers in turn. A payer gets no more places than are still free. Thread-safe. */
+final class RoundRobinQueue<P, T> {
+    private final int capacity;
+    private final Map<P, Deque<T>> waiting = new LinkedHashMap<>(); // in the order of their turns
+    private int size;
+
+    RoundRobinQueue(int capacity) {
+        this.capacity = capacity;
+    }
+
+    /** Returns false if the payer has no room. */
+    synchronized boolean offer(P payer, T item) {
+        int own = waiting.containsKey(payer) ? waiting.get(payer).size() : 0;
+        if (own >= capacity - size) {
+            return false;
+        }
+        waiting.computeIfAbsent(payer, unused -> new ArrayDeque<>()).add(item);
+        size++;
+        notifyAll();
+        return true;
+    }
+
+    /** The oldest item of the payer whose turn it is. */
+    synchronized Optional<T> poll() {
+        if (size == 0) {
+            return Optional.empty();
+        }
+        P payer = waiting.keySet().iterator().next();
+        Deque<T> items = waiting.remove(payer);
+        T item = items.remove();
+        if (!items.isEmpty()) {
+            waiting.put(payer, items);
+        }
+        size--;
+        return Optional.of(item);
+    }
+
+    /** The same, and waits up to a time for one; may return empty sooner. */
+    synchronized Optional<T> poll(Duration patience) throws InterruptedException {
+        if (size == 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, patience.toNanos());
+        }
+        return poll();
+    }
+}

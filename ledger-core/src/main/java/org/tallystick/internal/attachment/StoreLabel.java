@@ -1,0 +1,51 @@
+package org.tallystick.internal.attachment;
+
+import java.nio.ByteBuffer;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.crypto.AesGcm;
+import org.tallystick.model.Hash;
+
+/**
+ * Says whose a store is and how old. It stands in the index of the keys, so it changes together with the root key.
+ *
+ * @param owner a hash of the chain and the node's key; zero in a store that has not been made yet
+ * @param mark as the node tells it to the ledger
+ * @param lossDeclared this store replaces a lost one, and the ledger may not know that yet
+ */
+record StoreLabel(Hash owner, StoreMark mark, boolean lossDeclared) {
+    static final StoreLabel NONE = new StoreLabel(Hash.ZERO, StoreMark.NONE, false);
+    static final int SIZE = 2 * Hash.SIZE + Long.BYTES + 1;
+
+    static StoreLabel afterLoss(Hash owner) {
+        return new StoreLabel(owner, firstMark(), true);
+    }
+
+    private static StoreMark firstMark() {
+        return new StoreMark(Hash.of(AesGcm.random(Hash.SIZE)), 1);
+    }
+
+    boolean isNone() {
+        return mark.equals(StoreMark.NONE);
+    }
+
+    /** The label that follows, once the ledger has accepted this one. */
+    StoreLabel next(Hash ofNode) {
+        return new StoreLabel(ofNode, isNone() ? firstMark() : new StoreMark(mark.id(), mark.generation() + 1), false);
+    }
+
+    byte[] encode() {
+        return ByteBuffer.allocate(SIZE)
+                .put(owner.toArray())
+                .put(mark.id().toArray())
+                .putLong(mark.generation())
+                .put((byte) (lossDeclared ? 1 : 0))
+                .array();
+    }
+
+    /** Reads the first {@link #SIZE} bytes. */
+    static StoreLabel decode(byte[] bytes) {
+        StoreMark mark =
+                new StoreMark(Hash.of(bytes, Hash.SIZE), ByteBuffer.wrap(bytes).getLong(2 * Hash.SIZE));
+        return new StoreLabel(Hash.of(bytes, 0), mark, bytes[SIZE - 1] == 1);
+    }
+}

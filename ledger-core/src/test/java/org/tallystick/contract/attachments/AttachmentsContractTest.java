@@ -1,0 +1,334 @@
+package org.tallystick.contract.attachments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.AlreadyOrdered;
+import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CallOffShortened;
+import org.tallystick.contract.attachments.AttachmentRecords.CannotCallOff;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
+import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import org.tallystick.contract.attachments.AttachmentRecords.LossDeclared;
+import org.tallystick.contract.attachments.AttachmentRecords.MixedClasses;
+import org.tallystick.contract.attachments.AttachmentRecords.NoCustody;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Register;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentRecords.SetHold;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreLost;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.contract.attachments.AttachmentRecords.TooSoon;
+import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.model.Validator;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.MockSigner;
+
+class AttachmentsContractTest {
+    private static final List<String> NAMES = List.of("town", "neighbour", "archive");
+    private static final DataClass BILLS = new DataClass("town", "bills");
+    private static final DataClass NOTES = new DataClass("town", "notes");
+    private static final Duration PERIOD = Duration.ofDays(2);
+    private static final List<RecordContract> CONTRACTS = BuiltInContracts.with(new GovernanceContract());
+    private static final Genesis GENESIS = Genesis.builder("bills", "solo", Instant.EPOCH)
+            .closedNetwork()
+            .contract(AttachmentsContract.ID, 1)
+            .validator(new Validator("town", node("town votes"), new NodeId(node("town"))))
+            .validator(new Validator("archive", node("archive votes"), new NodeId(node("archive"))))
+            .governance(new Governance(
+                    List.of(new Governor("council", AccountCodec.idOf(node("council")), node("recovery"))), 1, 1))
+            .build();
+
+    private final ContractBench bench = new ContractBench(GENESIS, CONTRACTS.toArray(RecordContract[]::new));
+    private final AccountId officer = bench.account("officer");
+    private final AccountId court = bench.account("court");
+    private final AccountId parent = bench.account("parent");
+
+    private static PublicKey node(String name) {
+        return MockSigner.numbered(name.hashCode()).publicKey();
+    }
+
+    private AccountId account(String name) {
+        return bench.account(name);
+    }
+
+    private static StoreMark mark(String store, long generation) {
+        return new StoreMark(Sha256.hash(Bytes.utf8(store)), generation);
+    }
+
+    @BeforeEach
+    void found() throws ContractRevert {
+        decide(new MembersContract.AdmitOrganisation("neighbour"));
+        decide(new MembersContract.AdmitNode("neighbour", new NodeId(node("neighbour"))));
+        decide(new MembersContract.AdmitAccount("town", parent));
+        grant("controller", officer);
+        grant("legal-hold", court);
+        setClass(BILLS, 48);
+        setClass(NOTES, 0);
+        checkIn("town", "town");
+        checkIn("neighbour", "town");
+    }
+
+    private void decide(Call<?> call) throws ContractRevert {
+        RecordContract contract = CONTRACTS.stream()
+                .filter(candidate -> candidate.records().types().contains(call.getClass()))
+                .findFirst()
+                .orElseThrow();
+        EncodedCall encoded =
+                new EncodedCall(contract.id().name(), contract.records().encode(call));
+        Proposal proposal = Proposal.of(0, bench.now().plusSeconds(600), List.of(encoded));
+        Hash id = bench.call(account("council"), new GovernanceContract.Propose(proposal));
+        assertThat(bench.events()).contains(new GovernanceContract.Executed(id));
+    }
+
+    private void grant(String role, AccountId to) throws ContractRevert {
+        decide(new MembersContract.AdmitAccount("town", to));
+        decide(new AccessContract.Grant(new AccessContract.Holder(role, to, "town"), AccessContract.Terms.UNLIMITED));
+    }
+
+    private void setClass(DataClass of, int callOffHours) throws ContractRevert {
+        List<PublicKey> nodes =
+                NAMES.stream().map(AttachmentsContractTest::node).toList();
+        decide(new SetClass(of, 365, callOffHours, nodes));
+    }
+
+    private void checkIn(String name, String... holdsFor) throws ContractRevert {
+        bench.call(account(name), new CheckIn(mark(name, 5), false, List.of(holdsFor)));
+    }
+
+    private Hash register(DataClass of) throws ContractRevert {
+        return register(of, "town", "neighbour");
+    }
+
+    private Hash register(DataClass of, String... signers) throws ContractRevert {
+        DepositTerms terms = new DepositTerms("Bill", of, parent, parent, Optional.empty(), bench.now());
+        byte[] message = new Deposit(terms, Hash.ZERO, List.of())
+                .message(GenesisCodec.chainId(GENESIS))
+                .toArray();
+        List<TransactionSignature> custody = Stream.of(signers)
+                .map(name -> new TransactionSignature(
+                        node(name), MockSigner.of(node(name)).sign(message)))
+                .toList();
+        Deposit deposit = new Deposit(terms, Hash.ZERO, custody);
+        bench.call(parent, new Register(deposit, "Bill", of.name()));
+        return deposit.commitment();
+    }
+
+    private long erase(Hash... commitments) throws ContractRevert {
+        return bench.call(officer, new Erase(List.of(commitments)));
+    }
+
+    private ErasureReceipt receipt(long order) throws ContractRevert {
+        return bench.query(new ReceiptOf(order)).orElseThrow();
+    }
+
+    private void confirmAll(String... names) throws ContractRevert {
+        for (String name : names) {
+            bench.call(
+                    account(name),
+                    new Confirm(
+                            bench.query(new DutiesOf(account(name))).totals().turns()));
+        }
+    }
+
+    private boolean isErased(Hash commitment) throws ContractRevert {
+        return bench.query(new EntryOf(commitment)).orElseThrow().erasure().isPresent();
+    }
+
+    private static void assertReverts(Class<? extends Reason> reason, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        ContractRevert.class,
+                        revert -> assertThat(revert.reason()).containsInstanceOf(reason));
+    }
+
+    private void assertReverts(Class<? extends Reason> reason, AccountId sender, Call<?> call) {
+        assertReverts(reason, () -> bench.call(sender, call));
+    }
+
+    @Test
+    void aNamedNodeIsNoHolderUntilItConsents() throws ContractRevert {
+        checkIn("archive", "archive");
+        assertThat(bench.query(new RulesOf(NOTES)).invited())
+                .extracting(Custodian::organisation)
+                .containsExactly("archive");
+        assertReverts(NoCustody.class, () -> register(NOTES, "town", "archive"));
+        assertThat(receipt(erase(register(NOTES))).missing())
+                .extracting(Custodian::organisation)
+                .containsExactly("town", "neighbour");
+        checkIn("archive", "*");
+        assertThat(receipt(erase(register(NOTES, "town", "archive"))).missing()).hasSize(3);
+        assertReverts(WrongWord.class, officer, new CheckIn(StoreMark.NONE, false, List.of("town")));
+    }
+
+    @Test
+    void aNodeThatWithdrawsTakesNothingNewAndIsStillAskedForWhatItHad() throws ContractRevert {
+        Hash before = register(NOTES);
+        checkIn("neighbour");
+        assertReverts(NoCustody.class, () -> register(NOTES));
+        assertReverts(NoCustody.class, () -> register(NOTES, "town"));
+        checkIn("archive", "town");
+        bench.advance(Duration.ofHours(2));
+        Hash after = register(NOTES, "town", "archive");
+        assertThat(receipt(erase(before)).missing()).hasSize(3);
+        assertThat(receipt(erase(after)).missing())
+                .extracting(Custodian::organisation)
+                .containsExactly("town", "archive");
+    }
+
+    @Test
+    void theCustodyOfARemovedNodeDoesNotCount() throws ContractRevert {
+        decide(new MembersContract.RemoveNode("neighbour", new NodeId(node("neighbour"))));
+        assertReverts(NoCustody.class, () -> register(NOTES));
+    }
+
+    @Test
+    void anotherOrAnOlderStoreNeedsADeclarationWhichReceiptsShow() throws ContractRevert {
+        long signedBefore = erase(register(NOTES));
+        confirmAll("town", "neighbour");
+        Hash held = register(NOTES);
+        for (StoreMark wrong : List.of(StoreMark.NONE, mark("neighbour", 4), mark("other", 9))) {
+            assertReverts(StoreLost.class, account("neighbour"), new CheckIn(wrong, false, List.of("town")));
+        }
+        CheckIn declaration = new CheckIn(mark("other", 1), true, List.of("town"));
+        bench.call(account("neighbour"), declaration);
+        assertThat(bench.events()).containsExactly(new LossDeclared(account("neighbour")));
+        bench.advance(Duration.ofHours(2));
+        Hash later = register(NOTES);
+        bench.call(account("neighbour"), declaration);
+        long ofHeld = erase(held);
+        long ofLater = erase(later);
+        confirmAll("town", "neighbour");
+        assertThat(receipt(ofHeld).withLoss())
+                .extracting(Custodian::organisation)
+                .containsExactly("neighbour");
+        assertThat(receipt(ofHeld).isComplete()).isFalse();
+        assertThat(receipt(signedBefore).isComplete()).isTrue();
+        assertThat(receipt(ofLater).isComplete()).isTrue();
+    }
+
+    @Test
+    void aPendingOrderErasesNothingDelaysNoOtherAndIsCoveredByNoEarlierWord() throws ContractRevert {
+        Hash bill = register(BILLS);
+        long pending = erase(bill);
+        assertReverts(AlreadyOrdered.class, () -> erase(bill));
+        long atOnce = erase(register(NOTES));
+        confirmAll("town", "neighbour");
+        assertReverts(WrongWord.class, account("town"), new Confirm(2));
+        assertThat(receipt(atOnce).isComplete()).isTrue();
+        bench.advance(PERIOD.minusMinutes(1));
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(bill)).isFalse();
+        assertThat(receipt(pending).missing()).hasSize(2);
+
+        checkIn("archive", "town");
+        bench.advance(Duration.ofMinutes(1));
+        assertReverts(CannotCallOff.class, officer, new CallOff(pending));
+        assertThat(bench.query(new DueFor(account("town"), bench.now()))).containsExactly("town");
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(bill)).isTrue();
+        assertThat(bench.query(new OrderInTurn(2)).orElseThrow().number()).isEqualTo(pending);
+        assertThat(receipt(pending).missing())
+                .as("with the holder that came meanwhile")
+                .hasSize(3);
+        confirmAll("town", "neighbour", "archive");
+        assertThat(receipt(pending).isComplete()).isTrue();
+    }
+
+    @Test
+    void aControllerTheCourtOrAHoldCallsAnOrderOffAndNoOtherAccount() throws ContractRevert {
+        Hash bill = register(BILLS);
+        long first = erase(bill);
+        assertThatThrownBy(() -> bench.call(parent, new CallOff(first))).isInstanceOf(ContractRevert.class);
+        bench.call(officer, new CallOff(first));
+        assertReverts(CannotCallOff.class, officer, new CallOff(first));
+        bench.call(court, new CallOff(erase(bill)));
+        decide(new Erase(List.of(bill)));
+        long ofGovernors = first + 2;
+        assertReverts(CannotCallOff.class, officer, new CallOff(ofGovernors));
+        bench.call(court, new SetHold(bill, "case 1", true));
+        bench.advance(PERIOD);
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(bill)).isFalse();
+        for (long order = first; order <= ofGovernors; order++) {
+            assertThat(receipt(order).order().status()).isEqualTo(OrderStatus.CALLED_OFF);
+            assertThat(receipt(order).isComplete()).isFalse();
+        }
+    }
+
+    @Test
+    void oneKeyCannotGetRoundThePeriod() throws ContractRevert {
+        Hash bill = register(BILLS);
+        Hash note = register(NOTES);
+        assertReverts(MixedClasses.class, () -> erase(note, bill));
+        assertReverts(TooSoon.class, officer, new KeepUntil(bill, bench.now()));
+        setClass(BILLS, 1);
+        assertThat(bench.events()).contains(new CallOffShortened(BILLS, 1));
+        setClass(BILLS, 0);
+        assertReverts(TooSoon.class, officer, new KeepUntil(bill, bench.now().plusSeconds(7_200)));
+        assertThat(receipt(erase(bill)).order().dueAt()).isAfter(bench.now().plus(PERIOD.minusMinutes(1)));
+        bench.advance(PERIOD);
+        assertThat(receipt(erase(register(BILLS))).order().status()).isEqualTo(OrderStatus.IN_FORCE);
+    }
+
+    @Test
+    void termsExpireByOrganisationAndOnlyItsHoldersAreAsked() throws ContractRevert {
+        DataClass files = new DataClass("archive", "files");
+        setClass(files, 0);
+        checkIn("archive", "archive");
+        checkIn("neighbour", "*");
+        Hash earlier = register(files, "archive", "neighbour");
+        Hash note = register(NOTES);
+        bench.advance(Duration.ofDays(366));
+        assertThat(bench.query(new DueFor(account("town"), bench.now()))).containsExactly("town");
+        assertThat(bench.query(new DueFor(account("neighbour"), bench.now())))
+                .containsExactlyInAnyOrder("town", "archive");
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(note)).isTrue();
+        assertThat(isErased(earlier)).isFalse();
+    }
+}

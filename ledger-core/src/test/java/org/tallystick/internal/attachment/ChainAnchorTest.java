@@ -1,0 +1,50 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.BlockRef;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+class ChainAnchorTest {
+    /** One letter for each block. */
+    private String history = "abc";
+
+    private final ChainAnchor anchor = new ChainAnchor(new ChainAnchor.FinalBlocks() {
+        @Override
+        public BlockRef head() {
+            int height = history.length() - 1;
+            return new BlockRef(height, hashAt(height).orElseThrow(), Hash.ZERO, Instant.EPOCH);
+        }
+
+        @Override
+        public Optional<Hash> hashAt(long height) {
+            return height < history.length()
+                    ? Optional.of(Sha256.hash(Bytes.utf8(history.substring(0, (int) height + 1))))
+                    : Optional.empty();
+        }
+    });
+
+    @Test
+    void itHoldsWhileTheChainGrows() throws IOException {
+        assertThat(anchor.holds()).isTrue();
+        history = "abcdef";
+        assertThat(anchor.holds()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ab", "abx", "abxyz"})
+    void aShorterOrAnotherHistoryBreaksItForGood(String other) throws IOException {
+        history = other;
+        assertThat(anchor.holds()).isFalse();
+        history = "abcdef";
+        assertThat(anchor.holds()).isFalse();
+    }
+}

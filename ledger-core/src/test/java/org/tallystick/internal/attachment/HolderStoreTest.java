@@ -1,0 +1,287 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+class HolderStoreTest {
+    private static final Hash OWNER = Sha256.hash(Bytes.utf8("this node"));
+
+    private final InMemoryAttachments volume = new InMemoryAttachments();
+    private InMemoryAttachments vault = new InMemoryAttachments();
+    private StoreMark onLedger = StoreMark.NONE;
+    private int declarations;
+    private int checkIns;
+    private long nanoTime;
+    private Instant now = Instant.parse("2026-03-01T12:00:00Z");
+    private Map<String, byte[]> olderFiles;
+    private byte[] olderRoot;
+    private HolderStore running;
+    private CheckInSchedule schedule;
+    private Hash held;
+
+    private final HolderStore.Registry registry = new HolderStore.Registry() {
+        @Override
+        public boolean accepts(CheckIn call) {
+            checkIns++;
+            if (!call.lossDeclared() && !call.store().continues(onLedger)) {
+                return false;
+            }
+            declarations += call.lossDeclared() ? 1 : 0;
+            onLedger = call.store();
+            return true;
+        }
+
+        @Override
+        public StoreMark recorded() {
+            return onLedger;
+        }
+    };
+
+    private enum Mishap {
+        NO_VOLUME,
+        NO_VAULT,
+        NEITHER,
+        OLDER_VOLUME,
+        OLDER_VAULT,
+        OLDER_BOTH,
+        FOREIGN_VAULT,
+        DAMAGED_KEYS
+    }
+
+    private void suffer(Mishap mishap) throws IOException {
+        if (Set.of(Mishap.NO_VOLUME, Mishap.NEITHER, Mishap.OLDER_VOLUME, Mishap.OLDER_BOTH)
+                .contains(mishap)) {
+            volume.files.clear();
+        }
+        if (mishap == Mishap.OLDER_VOLUME || mishap == Mishap.OLDER_BOTH) {
+            volume.files.putAll(olderFiles);
+        }
+        switch (mishap) {
+            case NO_VAULT, NEITHER -> vault = new InMemoryAttachments();
+            case OLDER_VAULT, OLDER_BOTH -> vault.replace(olderRoot);
+            case FOREIGN_VAULT -> vault.replace(new byte[32]);
+            case DAMAGED_KEYS ->
+                volume.files.replaceAll((name, bytes) -> name.startsWith("keys-") ? new byte[200] : bytes);
+            default -> {}
+        }
+    }
+
+    private void open(StoreMark known, String... declared) throws IOException {
+        running = HolderStore.open(volume, vault, OWNER, known, Set.of(declared), () -> now);
+        schedule = new CheckInSchedule(running, registry, () -> nanoTime);
+    }
+
+    private void start(String... declared) throws IOException {
+        open(onLedger, declared);
+        schedule.now(List.of());
+    }
+
+    private StoreLoss refusal(String... declared) {
+        StoreLoss loss = catchThrowableOfType(StoreLoss.class, () -> open(onLedger, declared));
+        assertThat(loss).isNotNull();
+        return loss;
+    }
+
+    private Hash put() throws IOException {
+        List<Part> parts = List.of(new Part("scan", true, Blob.of(Bytes.utf8("a bill"))));
+        return running.files()
+                .put(now, size -> {}, out -> AttachmentContent.write(Hash.ZERO, parts, out))
+                .commitment();
+    }
+
+    private void read(String purpose) throws IOException {
+        AccountId subject = new AccountId(Hash.ZERO);
+        DepositTerms terms = new DepositTerms("Bill", new DataClass("a", "b"), subject, subject, Optional.empty(), now);
+        running.logReading(
+                new Registration(
+                        held, terms, now, now, List.of(), Optional.empty(), Optional.empty(), Optional.empty()),
+                new AccountId(OWNER),
+                purpose);
+    }
+
+    /** The older copy is one of the running node, without its last attachment. */
+    @BeforeEach
+    void holdOne() throws IOException {
+        start();
+        put();
+        olderFiles = Map.copyOf(volume.files);
+        olderRoot = vault.root().orElseThrow();
+        held = put();
+        schedule.afterNewFiles(List.of());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void nothingIsOpenedOrWrittenUntilThisVeryLossIsDeclared(Mishap mishap) throws IOException {
+        suffer(mishap);
+        Map<String, byte[]> files = Map.copyOf(volume.files);
+        Optional<Bytes> root = vault.root().map(Bytes::copyOf);
+        String code = refusal("another code").code();
+        assertThat(volume.files).isEqualTo(files);
+        assertThat(vault.root().map(Bytes::copyOf)).isEqualTo(root);
+
+        start(code);
+        assertThat(declarations).isEqualTo(1);
+        assertThat(running.files().all()).doesNotContain(held);
+        Hash later = put();
+        start(code);
+        assertThat(running.files().verify(later)).isTrue();
+        assertThat(declarations).isEqualTo(1);
+        suffer(mishap);
+        assertThatThrownBy(() -> start(code)).isInstanceOf(StoreLoss.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NEITHER", "OLDER_BOTH"})
+    void withoutItsBlocksTheNodeLearnsOfTheLossFromTheLedgerHoweverOftenItRestarts(Mishap mishap) throws IOException {
+        suffer(mishap);
+        for (int restart = 0; restart < 5; restart++) {
+            open(StoreMark.NONE);
+            assertThatThrownBy(() -> schedule.now(List.of())).isInstanceOf(StoreLoss.class);
+        }
+        int sent = checkIns;
+        StoreLoss loss = catchThrowableOfType(StoreLoss.class, () -> schedule.now(List.of()));
+        assertThat(checkIns).as("a refused check-in is not repeated at once").isEqualTo(sent);
+        open(StoreMark.NONE, loss.code());
+        schedule.now(List.of());
+        assertThat(declarations).isEqualTo(1);
+    }
+
+    @Test
+    void aLedgerThatIsBehindOrWasSetBackIsNoLoss() throws IOException {
+        StoreMark ofLostStore = onLedger;
+        suffer(Mishap.NEITHER);
+        start(refusal().code());
+        open(ofLostStore);
+        schedule.now(List.of());
+        onLedger = new StoreMark(onLedger.id(), 1);
+        start();
+        assertThat(declarations).isEqualTo(1);
+    }
+
+    @Test
+    void theStoreOfAnotherNodeIsLeftAlone() {
+        Map<String, byte[]> files = Map.copyOf(volume.files);
+        assertThatThrownBy(() -> HolderStore.open(volume, vault, Hash.ZERO, StoreMark.NONE, Set.of(), () -> now))
+                .hasMessageContaining("another node");
+        assertThat(volume.files).isEqualTo(files);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NO_VOLUME", "OLDER_VOLUME", "OLDER_VAULT", "FOREIGN_VAULT"})
+    void whatDisappearsWhileTheNodeRunsErasesNothingAndLosesNothing(Mishap mishap) throws IOException {
+        Hash goes = put();
+        Map<String, byte[]> files = Map.copyOf(volume.files);
+        byte[] root = vault.root().orElseThrow();
+        suffer(mishap);
+        byte[] inVault = vault.root().orElseThrow();
+        assertThatThrownBy(() -> running.files().erase(List.of(goes))).isInstanceOf(KeyRing.Vanished.class);
+        assertThatThrownBy(() -> schedule.now(List.of())).isInstanceOf(KeyRing.Vanished.class);
+        assertThat(vault.root().orElseThrow()).isEqualTo(inVault);
+
+        volume.files.putAll(files);
+        vault.replace(root);
+        running.files().erase(List.of());
+        start();
+        assertThat(running.files().all()).contains(held).doesNotContain(goes);
+    }
+
+    @Test
+    void withoutItsVolumeTheNodeTakesAndLogsNothing() {
+        volume.files.clear();
+        assertThatThrownBy(this::put).isInstanceOf(KeyRing.Vanished.class);
+        assertThatThrownBy(() -> read("assessment")).isInstanceOf(KeyRing.Vanished.class);
+        assertThat(volume.files).isEmpty();
+    }
+
+    @Test
+    void aLogThatIsAbsentOrCutShortIsALossOfTheLogOnly() throws IOException {
+        String today = "log-" + now.getEpochSecond() / 86_400;
+        List<Runnable> mishaps = List.of(
+                () -> volume.files.remove(today),
+                () -> volume.files.compute(today, (name, bytes) -> Arrays.copyOf(bytes, bytes.length - 1)),
+                () -> volume.files.keySet().removeIf(name -> name.startsWith("log-")));
+        for (Runnable mishap : mishaps) {
+            Instant before = now;
+            read("assessment");
+            start();
+            assertThat(ReadingLog.isWhole(running.log().about(Set.of(held)), before))
+                    .isTrue();
+            mishap.run();
+            now = now.plusSeconds(100);
+            start(refusal().code());
+            assertThat(ReadingLog.isWhole(running.log().about(Set.of(held)), before))
+                    .isFalse();
+        }
+        assertThat(declarations).isZero();
+        assertThat(running.files().all()).contains(held);
+    }
+
+    @Test
+    void aDayThatDisappearsWhileTheNodeRunsIsNotFilledWithZeros() throws IOException {
+        read("assessment");
+        volume.files.keySet().removeIf(name -> name.matches("log-[0-9]+"));
+        assertThatThrownBy(() -> read("appeal")).isInstanceOf(IOException.class);
+        assertThat(refusal()).hasMessageContaining("log of readings");
+    }
+
+    @Test
+    void daysThatHaveBeenRemovedAreNoLoss() throws IOException {
+        read("assessment");
+        running.log().removeOld(now.plusSeconds(800 * 86_400L));
+        start();
+        assertThat(running.log().isIntact()).isTrue();
+    }
+
+    @Test
+    void aCrashAtAnyStepOfTheFirstStartIsNoLoss() throws IOException {
+        for (int steps = 0; steps < 4; steps++) {
+            volume.files.clear();
+            vault = new InMemoryAttachments();
+            onLedger = StoreMark.NONE;
+            volume.stepsLeft.set(steps);
+            assertThatThrownBy(this::start).hasMessage("the power is off");
+            volume.stepsLeft.set(Long.MAX_VALUE);
+            start();
+        }
+        assertThat(declarations).isZero();
+    }
+
+    @Test
+    void newFilesCauseAtMostOneCheckInAMinute() throws IOException {
+        int sent = checkIns;
+        put();
+        schedule.afterNewFiles(List.of());
+        assertThat(checkIns).isEqualTo(sent);
+        for (int minute = 0; minute < 3; minute++) {
+            nanoTime += CheckInSchedule.INTERVAL.toNanos();
+            schedule.afterNewFiles(List.of());
+        }
+        assertThat(checkIns).isEqualTo(sent + 1);
+    }
+}
