@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Spans;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 class LabTest {
     private static final long SECOND = 1_000_000_000L;
@@ -32,11 +34,13 @@ class LabTest {
     }
 
     @Test
+    @LongRun
     void explorationTellsWhatItCovered() throws Exception {
         Path file = directory.resolve("explored.json");
-        assertThat(Lab.run("explore", "--runs", "6", "--engine", "bft", "--threads", "1", "--json", "" + file))
+        int runs = RunLength.of(2, 6);
+        assertThat(Lab.run("explore", "--runs", "" + runs, "--engine", "bft", "--threads", "1", "--json", "" + file))
                 .isZero();
-        assertThat(((Map<?, ?>) Json.read(file).get("bft")).get("runs")).isEqualTo(6);
+        assertThat(((Map<?, ?>) Json.read(file).get("bft")).get("runs")).isEqualTo(runs);
     }
 
     @Test
@@ -121,8 +125,9 @@ class LabTest {
     }
 
     @Test
+    @LongRun
     void acrossTheWorldABlockIsFinalInLittleMoreThanThreeDelaysToAQuorum() {
-        for (int validators : List.of(4, 7, 16)) {
+        for (int validators : RunLength.isFull() ? List.of(4, 7, 16) : List.of(4)) {
             Map<String, Object> figures =
                     LabMeasurement.of(manifest("wan", validators, "")).figures();
             assertThat(figures).containsEntry("safety", "held").containsEntry("liveness", "held");
@@ -133,8 +138,9 @@ class LabTest {
     }
 
     @Test
+    @LongRun
     void withDeadLeadersFinalityTakesAtMostTwiceAsLong() {
-        for (int validators : List.of(4, 7)) {
+        for (int validators : RunLength.isFull() ? List.of(4, 7) : List.of(4)) {
             Map<String, Object> whole =
                     LabMeasurement.of(manifest("wan", validators, "")).figures();
             Map<String, Object> reduced = LabMeasurement.of(
