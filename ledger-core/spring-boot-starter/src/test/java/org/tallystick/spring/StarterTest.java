@@ -42,6 +42,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.node.Setting;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 @Timeout(240)
 class StarterTest {
@@ -222,10 +224,11 @@ class StarterTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void twentyRedeploymentsLeaveNoThreadPortFileOrClassLoader() throws Exception {
+    @LongRun
+    void redeploymentsLeaveNoThreadPortFileOrClassLoader() throws Exception {
         List<WeakReference<ClassLoader>> loaders = new ArrayList<>(List.of(redeploy()));
         int descriptors = new File("/proc/self/fd").list().length;
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < RunLength.of(3, 20); i++) {
             loaders.add(redeploy());
         }
         assertThat(new File("/proc/self/fd").list()).hasSizeLessThanOrEqualTo(descriptors);
