@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,9 +41,22 @@ class DocumentsTest {
             "backup-and-upgrade.md",
             "change-validators.md",
             "proofs.md");
+    /** Only their sources are read: other modules may be writing to their build directories meanwhile. */
+    private static final List<String> MODULES_WITH_GUARDS = List.of(
+            "ledger-core",
+            "ledger-core/node",
+            "ledger-core/spring-boot-starter",
+            "storage",
+            "storage/projection",
+            "p2p",
+            "p2p/gateway",
+            "consensus",
+            "examples");
+
     private static final Pattern CODE =
             Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+    private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
 
     @TempDir
     private Path directory;
@@ -69,7 +83,9 @@ class DocumentsTest {
     @Test
     void linksLeadToFiles() throws Exception {
         assumeThat(DOCUMENTS.resolve("architecture.md")).exists();
-        List<Path> documents = Stream.concat(files(DOCUMENTS, ".md").stream(), Stream.of(ROOT.resolve("README.md")))
+        List<Path> documents = Stream.concat(
+                        files(DOCUMENTS, ".md").stream(),
+                        Stream.of("README.md", "SECURITY.md", "CONTRIBUTING.md").map(ROOT::resolve))
                 .toList();
         for (Path document : documents) {
             Matcher link = LINK.matcher(Files.readString(document));
@@ -77,6 +93,29 @@ class DocumentsTest {
                 assertThat(document.resolveSibling(link.group(1)))
                         .as("link in %s", document)
                         .exists();
+            }
+        }
+    }
+
+    @Test
+    void theTestsThatGuardPromisesExist() throws Exception {
+        List<Path> sources = new ArrayList<>();
+        for (String module : MODULES_WITH_GUARDS) {
+            sources.addAll(files(ROOT.resolve(module).resolve("src"), ".java"));
+        }
+        for (String document : List.of("threat-model.md", "invariants.md")) {
+            Matcher named = NAMED_TEST.matcher(Files.readString(DOCUMENTS.resolve(document)));
+            while (named.find()) {
+                StringBuilder code = new StringBuilder();
+                for (Path source : sources) {
+                    if (source.endsWith(named.group(1) + ".java")) {
+                        code.append(Files.readString(source));
+                    }
+                }
+                String expected = named.group(2) == null ? named.group(1) : "void " + named.group(2);
+                assertThat(code.indexOf(expected))
+                        .as("%s in %s", named.group(), document)
+                        .isNotNegative();
             }
         }
     }
