@@ -23,9 +23,10 @@ final class ChildProcess {
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName(), directory.toString()));
-        return new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        ProcessBuilder child = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+        // Each of glibc's arenas keeps some freed memory. New threads fill them one by one, which would look like a leak.
+        child.environment().put("MALLOC_ARENA_MAX", "1");
+        return child.start();
     }
 
     /** Kills it as a power cut would, but leaves what it has printed to be read. */
