@@ -43,8 +43,8 @@ final class NodeMutants {
                     "final transactions stay in the pool",
                     new Edit(
                             CORE + "internal/mempool/Mempool.java",
-                            "lane.passed(sequence); count(lane); forget(own);",
-                            "count(lane);")),
+                            "lane.passed(sequence); forget(own); touched.add(key);",
+                            "touched.add(key);")),
             Mutant.of(
                     "signatures of transactions not checked",
                     new Edit(
