@@ -33,9 +33,9 @@
     <module>ledger-core</module>
     <module>ledger-core/bom</module>
     <module>ledger-core/testkit</module>
+    <module>consensus</module>
     <module>storage</module>
     <module>p2p</module>
-    <module>consensus</module>
     <module>storage/projection</module>
     <module>p2p/gateway</module>
     <module>ledger-core/node</module>

@@ -14,6 +14,7 @@
   <description>The consensus engines, each a pure state machine.</description>
 
   <properties>
+    <test.processes>2</test.processes>
     <test.tuning>-XX:+UseParallelGC</test.tuning>
     <module.name>org.tallystick.consensus</module.name>
   </properties>

@@ -15,6 +15,7 @@
   <description>HTTP, JSON and event streams for a node, with a JavaScript client and a web page.</description>
 
   <properties>
+    <test.processes>2</test.processes>
     <module.name>org.tallystick.gateway</module.name>
   </properties>
 

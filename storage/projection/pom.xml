@@ -15,6 +15,7 @@
   <description>The contracts' tables and events in the host's SQL database.</description>
 
   <properties>
+    <test.processes>2</test.processes>
     <module.name>org.tallystick.projection</module.name>
   </properties>
 

@@ -24,7 +24,8 @@ final class ChildProcess {
                 "--enable-native-access=ALL-UNNAMED"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName(), directory.toString()));
         ProcessBuilder child = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
-        // Each of glibc's arenas keeps some freed memory. New threads fill them one by one, which would look like a leak.
+        // Each of glibc's arenas keeps some freed memory. New threads fill them one by one, which would look like a
+        // leak.
         child.environment().put("MALLOC_ARENA_MAX", "1");
         return child.start();
     }
