@@ -27,6 +27,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.KeyFileException.Kind;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 class KeyFileTest {
     private static final char[] PASSPHRASE = "correct horse".toCharArray();
@@ -136,12 +138,13 @@ class KeyFileTest {
     }
 
     @Test
+    @LongRun
     void noDamageGoesUnnoticed() throws Exception {
         Path file = directory.resolve("account.p12");
         KeyFile.create(file, "alice", key, PASSPHRASE);
         byte[] good = Files.readAllBytes(file);
         Random random = new Random(5);
-        for (int round = 0; round < 40; round++) {
+        for (int round = 0; round < RunLength.of(12, 40); round++) {
             byte[] bad = good.clone();
             bad[random.nextInt(bad.length)] ^= (byte) (1 << random.nextInt(8));
             ownerOnly(file, round % 4 == 0 ? Arrays.copyOf(good, random.nextInt(good.length)) : bad);

@@ -11,9 +11,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 class MerkleTest {
-    private static final int MAX_SIZE = 140;
+    private static final int MAX_SIZE = RunLength.of(70, 140);
 
     private final List<Bytes> leaves = leaves(MAX_SIZE);
     private final List<Hash> hashes = leaves.stream().map(MerkleTree::leafHash).toList();
@@ -86,6 +88,7 @@ class MerkleTest {
     }
 
     @Test
+    @LongRun
     void everyLeafOfEverySizeHasItsProof() {
         for (int size = 1; size <= MAX_SIZE; size++) {
             List<Hash> tree = hashes.subList(0, size);
@@ -100,6 +103,7 @@ class MerkleTest {
     }
 
     @Test
+    @LongRun
     void everyBeginningOfEveryTreeHasItsProof() {
         for (int size = 1; size <= MAX_SIZE; size++) {
             List<Hash> tree = hashes.subList(0, size);

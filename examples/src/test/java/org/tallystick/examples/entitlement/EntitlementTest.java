@@ -76,6 +76,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.ContractRules;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 
 class EntitlementTest {
     private static final Scheme SCHEME = new Scheme("delft/kindpakket/2026");
@@ -318,6 +320,7 @@ class EntitlementTest {
 
     /** Everybody does whatever they like; the books agree with all payments after every call. */
     @Test
+    @LongRun
     void theBooksAgreeWhateverHappens() throws Exception {
         SplittableRandom chance = new SplittableRandom(5);
         List<Owner> people = new ArrayList<>(List.of(child));
@@ -329,7 +332,8 @@ class EntitlementTest {
                 town, shop, phone, bench.account("phone 1"), bench.account("phone 2"), bench.account("phone 3"));
         List<PaymentId> known = new ArrayList<>();
         int succeeded = 0;
-        for (int i = 0; i < 3_000; i++) {
+        int calls = RunLength.of(600, 3_000);
+        for (int i = 0; i < calls; i++) {
             AccountId sender = everybody.get(chance.nextInt(3)); // who may do most
             PaymentId some = known.isEmpty() ? new PaymentId(phone, 0) : known.get(chance.nextInt(known.size()));
             Amount amount = Amount.of(chance.nextInt(1, 4_000));
@@ -349,7 +353,7 @@ class EntitlementTest {
             }
             assertBooksAgree(people, known);
         }
-        assertThat(succeeded).isBetween(300, 2_500);
+        assertThat(succeeded).isBetween(calls / 10, calls * 5 / 6);
     }
 
     private Call<?> anything(int which, PaymentId payment, Amount amount, Owner person) {

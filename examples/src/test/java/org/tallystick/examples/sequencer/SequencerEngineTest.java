@@ -6,6 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCluster;
@@ -18,7 +20,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 /** An engine from outside in the simulator of the test kit: whole clusters, random faults, every check that there is. */
 @Timeout(300)
 class SequencerEngineTest {
-    private static final int RUNS = 20;
+    private static final int RUNS = RunLength.of(2, 20);
 
     /** The engine as simulations know it. */
     private static final class Simulated implements SimEngine {
@@ -57,6 +59,7 @@ class SequencerEngineTest {
     }
 
     @Test
+    @LongRun
     void whateverFailsButTheSequencersDiskTheLedgerStaysOneAndGoesOn() {
         for (long seed = 1; seed <= RUNS; seed++) {
             SimRun.Result result = SimRun.play(scenario(seed), SimCrypto.MOCK, new LedgerNodes(new Simulated()));

@@ -228,7 +228,7 @@ class StarterTest {
     void redeploymentsLeaveNoThreadPortFileOrClassLoader() throws Exception {
         List<WeakReference<ClassLoader>> loaders = new ArrayList<>(List.of(redeploy()));
         int descriptors = new File("/proc/self/fd").list().length;
-        for (int i = 0; i < RunLength.of(3, 20); i++) {
+        for (int i = 0; i < RunLength.of(2, 20); i++) {
             loaders.add(redeploy());
         }
         assertThat(new File("/proc/self/fd").list()).hasSizeLessThanOrEqualTo(descriptors);

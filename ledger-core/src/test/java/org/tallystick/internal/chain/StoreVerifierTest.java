@@ -20,6 +20,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
@@ -81,6 +83,7 @@ class StoreVerifierTest {
 
     /** Certificates have no redundancy here; evidence is not part of the chain. */
     @Test
+    @LongRun
     void anyRecordThatIsMissingOrChangedByABitIsFound() {
         Random random = new Random(5);
         List<ColumnFamily> columns = List.of(
@@ -100,7 +103,7 @@ class StoreVerifierTest {
             try (LedgerStore store = open(medium)) {
                 store.scan(column, new byte[0], null, (key, value) -> keys.add(key));
             }
-            for (int i = 0; i < 25; i++) {
+            for (int i = 0; i < RunLength.of(5, 25); i++) {
                 byte[] key = keys.get(random.nextInt(keys.size()));
                 InMemoryStorage damaged = medium.copy();
                 try (LedgerStore store = open(damaged)) {

@@ -30,7 +30,7 @@ import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 class BucketTrieTest {
-    private static final long FORKING_SEEDS = 30;
+    private static final long FORKING_SEEDS = RunLength.of(5, 30);
     private static final Hash CHAIN = Hash.of(new byte[32]);
 
     private final InMemoryStorage medium = new InMemoryStorage();
@@ -172,6 +172,7 @@ class BucketTrieTest {
 
     /** Blocks fork, are given up, and become final several at once; whichever is built on has the root of its content. */
     @Test
+    @LongRun
     void everyForkHasTheRootOfThePlainTrieWhicheverBecomesFinal() {
         for (long seed = 0; seed < FORKING_SEEDS; seed++) {
             close();

@@ -25,7 +25,7 @@ import org.tallystick.testkit.Allocation;
 import org.tallystick.testkit.TokenCalls;
 
 /** A guard against regressions that no noisy clock can hide: what a transfer makes the node allocate at the door. */
-class StatelessAllocationTest {
+class StatelessAllocationIT {
     private static final int BATCH = 64;
     private static final int PART = 10 * BATCH;
     private static final int ROUNDS = 8;

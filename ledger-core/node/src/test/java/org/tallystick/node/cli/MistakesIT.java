@@ -9,9 +9,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.node.Setting;
 
-class MistakesTest extends Terminal {
+class MistakesIT extends Terminal {
     private void fails(String command, Exit exit, String text, String... setting) {
         if (setting.length > 0) {
             environment.put("TALLYSTICK_" + setting[0], setting[1]);
@@ -92,22 +91,5 @@ class MistakesTest extends Terminal {
         Typed status = type("a", "status --wait");
         assertThat(status.out()).containsPattern("clock is (5\\d|60)0 s behind");
         assertThat(status.exit()).isEqualTo(Exit.ATTENTION);
-    }
-
-    @Test
-    void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
-        for (String command :
-                "init found join run status call query propose vote recover backup restore verify repair keys"
-                        .split(" ")) {
-            assertThat(ok("a", command + " --help").lines()).allMatch(line -> line.length() <= 80);
-        }
-        assertThat(ok("a", "completion")).contains("ZSH_VERSION", "--dry-run");
-        assertThat(Files.readString(Path.of("../docs/program.md")))
-                .contains(Stream.of(Exit.values())
-                        .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
-                        .toList())
-                .contains(Stream.of(Setting.values())
-                        .map(one -> "| `" + one.key() + "` | " + one.preset() + " | " + one.meaning() + " |")
-                        .toList());
     }
 }

@@ -1,0 +1,28 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.node.Setting;
+
+class HelpTest extends Terminal {
+    @Test
+    void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
+        for (String command :
+                "init found join run status call query propose vote recover backup restore verify repair keys"
+                        .split(" ")) {
+            assertThat(ok("a", command + " --help").lines()).allMatch(line -> line.length() <= 80);
+        }
+        assertThat(ok("a", "completion")).contains("ZSH_VERSION", "--dry-run");
+        assertThat(Files.readString(Path.of("../docs/program.md")))
+                .contains(Stream.of(Exit.values())
+                        .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
+                        .toList())
+                .contains(Stream.of(Setting.values())
+                        .map(one -> "| `" + one.key() + "` | " + one.preset() + " | " + one.meaning() + " |")
+                        .toList());
+    }
+}
