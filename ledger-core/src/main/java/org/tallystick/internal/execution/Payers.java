@@ -14,6 +14,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
@@ -55,6 +56,13 @@ public final class Payers {
             MembersContract.RemoveNode.class,
             MembersContract.RemoveOrganisation.class,
             QuotaRecords.SetAccountQuota.class);
+
+    /** What a node sends to the contract {@code attachments} by itself. */
+    private static final List<Bytes> NODE_CALLS = names(
+            AttachmentRecords.CheckIn.class,
+            AttachmentRecords.Confirm.class,
+            AttachmentRecords.AnchorLog.class,
+            AttachmentRecords.Expire.class);
 
     /** The directory as it was last decoded, with the organisation of each node, and of each node's account. */
     private record Roster(Bytes encoded, int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
@@ -234,10 +242,14 @@ public final class Payers {
         return new ContractStateReader(contracts.get(), contract, state::get);
     }
 
+    /**
+     * The organisation whose node sends a transaction as a node. A gatekeeper can admit any key, as a node or as an account.
+     * So the kind of call decides which admission counts, or an organisation could become another's payer and starve it.
+     */
     private Optional<String> nodeOrganisation(Transaction body, StateReads state) {
-        return body.contract().equals(AttachmentsContract.ID)
-                ? Optional.ofNullable(roster(state).nodes().get(body.sender()))
-                : Optional.empty();
+        boolean asNode = body.contract().equals(AttachmentsContract.ID)
+                && (isOneOf(NODE_CALLS, body.call()) || !AdmissionRules.isAdmitted(body.sender(), state));
+        return asNode ? Optional.ofNullable(roster(state).nodes().get(body.sender())) : Optional.empty();
     }
 
     private Roster roster(StateReads state) {

@@ -47,7 +47,9 @@ import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.SharedLedger.Shelf;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
+import org.tallystick.testkit.MockSigner;
 
 /** What an organisation can write is bounded, and the calls that control the ledger do not depend on it. */
 @Timeout(120)
@@ -239,6 +241,23 @@ class QuotaTest {
         assertThat(payerOf(ASSEN, new GovernanceContract.Withdraw())).isEqualTo(Payer.of("assen"));
         assertThat(payerOf(GOVERNOR, new GovernanceContract.Withdraw()).account())
                 .contains(id(GOVERNOR));
+    }
+
+    @Test
+    void noOrganisationBecomesThePayerOfAnotherByClaimingItsKeys() {
+        NodeId controllerAsNode = new NodeId(MockSigner.numbered(BREDA_OFFICER).publicKey());
+        NodeId nodeOfBreda = new NodeId(MockSigner.numbered(7).publicKey());
+        network.decide(new MembersContract.AdmitNode("breda", nodeOfBreda));
+        assertThat(call(ASSEN_OFFICER, new MembersContract.AdmitNode("assen", controllerAsNode)))
+                .isEqualTo("OK");
+        assertThat(call(ASSEN_OFFICER, new MembersContract.AdmitAccount("assen", id(7))))
+                .isEqualTo("OK");
+
+        assertThat(payerOf(BREDA_OFFICER, new AttachmentRecords.Erase(List.of(Hash.ZERO))))
+                .isEqualTo(new Payer(Payer.Purpose.ERASURE, "breda", Optional.empty()));
+        assertThat(List.of(new AttachmentRecords.Confirm(0), new AttachmentRecords.Expire("breda")))
+                .extracting(duty -> payerOf(7, duty))
+                .containsOnly(new Payer(Payer.Purpose.NODES, "breda", Optional.empty()));
     }
 
     @Test
