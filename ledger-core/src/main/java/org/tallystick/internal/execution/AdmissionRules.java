@@ -29,25 +29,42 @@ final class AdmissionRules {
     /** More resource units than a single-use call can need, and less than any ledger with governors allows. */
     static final long MIN_SINGLE_USE_RESOURCES = 50_000;
 
+    private static final String NO_ANNOUNCEMENT = "the registry takes only a validator's announcement that changes what"
+            + " it knows of a coming version; its other calls belong in a proposal";
+
     private AdmissionRules() {}
 
     /** Why the sender may not write this transaction; empty if it may. */
     static Optional<String> denial(Transaction body, StateReads state) {
-        if (isSingleUse(body, state)) {
-            return denialOfSingleUse(body, state);
+        if (body.contract().equals(RegistryContract.ID)) {
+            return isAnnouncement(body, state) ? unfitForSingleUse(body) : Optional.of(NO_ANNOUNCEMENT);
         }
         if (isAdmitted(body.sender(), state) || (body.attachments().isEmpty() && isDuty(body, state))) {
             return Optional.empty();
+        }
+        if (isObjection(body, state)) {
+            return unfitForSingleUse(body);
         }
         return Optional.of("account " + body.sender() + " is not admitted to this ledger; ask a gatekeeper");
     }
 
     /** Whether a transaction is valid only if it succeeds. Of the registry's calls only an announcement can. */
     static boolean isSingleUse(Transaction body, StateReads state) {
-        return body.contract().equals(RegistryContract.ID)
-                || (body.contract().equals(AccountsContract.ID)
-                        && BuiltInContracts.ACCOUNTS.isObjection(
-                                body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get)));
+        return body.contract().equals(RegistryContract.ID) || isExemptObjection(body, state);
+    }
+
+    /**
+     * Whether an objection is free and single-use. Any other is an ordinary call, so a delegate's request never makes a
+     * pending call of an admitted account invalid.
+     */
+    static boolean isExemptObjection(Transaction body, StateReads state) {
+        return isObjection(body, state) && unfitForSingleUse(body).isEmpty();
+    }
+
+    private static boolean isObjection(Transaction body, StateReads state) {
+        return body.contract().equals(AccountsContract.ID)
+                && BuiltInContracts.ACCOUNTS.isObjection(
+                        body, new ContractStateReader(ContractSet.NONE, AccountsContract.ID, state::get));
     }
 
     static boolean isAdmitted(AccountId account, StateReads state) {
@@ -55,11 +72,7 @@ final class AdmissionRules {
                 .isPresent();
     }
 
-    private static Optional<String> denialOfSingleUse(Transaction body, StateReads state) {
-        if (body.contract().equals(RegistryContract.ID) && !isAnnouncement(body, state)) {
-            return Optional.of("the registry takes only a validator's announcement that changes what it knows of a"
-                    + " coming version; its other calls belong in a proposal");
-        }
+    private static Optional<String> unfitForSingleUse(Transaction body) {
         if (body.resourceLimit() < MIN_SINGLE_USE_RESOURCES
                 || !body.attachments().isEmpty()) {
             return Optional.of(

@@ -13,7 +13,6 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -170,7 +169,7 @@ public final class Payers {
                     .or(() -> byRole(Purpose.ERASURE, AttachmentsContract.LEGAL_HOLD, body, state, time));
         } else if (contract.equals(MembersContract.ID) && isOneOf(GATEKEEPING_CALLS, body.call())) {
             return byRole(Purpose.GATEKEEPING, MembersContract.GATEKEEPER, body, state, time);
-        } else if (contract.equals(AccountsContract.ID) && hasMembers && isObjection(body, state)) {
+        } else if (hasMembers && AdmissionRules.isExemptObjection(body, state)) {
             return Optional.of(
                     new Payer(Purpose.OBJECTION, ordinary(body, state).organisation(), Optional.empty()));
         }
@@ -192,10 +191,6 @@ public final class Payers {
         return GovernanceState.decided(state.of(GovernanceContract.ID))
                 .flatMap(config -> RegistryState.votingKey(config.validators(), sender))
                 .isPresent();
-    }
-
-    private boolean isObjection(Transaction body, StateReads state) {
-        return BuiltInContracts.ACCOUNTS.isObjection(body, reader(AccountsContract.ID, state));
     }
 
     /** The room is the organisation's and not the holder's, as an admin can make any number of holders. */
