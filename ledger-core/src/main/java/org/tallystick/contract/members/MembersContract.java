@@ -23,6 +23,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
@@ -66,7 +67,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "Verwijder de organisatie {name}, met haar nodes en accounts.")
     public record RemoveOrganisation(@MaxBytes(64) String name) implements Call<Void> {}
 
-    /** Lets a node connect, and so read everything. */
+    /** Lets a node connect, and so read everything. In a proposal, it takes the node from any other organisation. */
     @Label(in = "en", value = "Admit the node {node.key} of {organisation}.")
     @Label(in = "nl", value = "Laat de node {node.key} van {organisation} toe.")
     public record AdmitNode(@MaxBytes(64) String organisation, NodeId node) implements Call<Void> {}
@@ -76,7 +77,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "Verwijder de node {node.key} van {organisation}.")
     public record RemoveNode(@MaxBytes(64) String organisation, NodeId node) implements Call<Void> {}
 
-    /** Lets an account write. */
+    /** Lets an account write. In a proposal, it first removes the account from any other organisation. */
     @Label(in = "en", value = "Admit the account {account} of {organisation}.")
     @Label(in = "nl", value = "Laat het account {account} van {organisation} toe.")
     public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {
@@ -239,8 +240,11 @@ public final class MembersContract extends QuotaRecords {
             boolean belongs = leaving.nodes().contains(validator.node());
             require(!belongs && !Names.lookAlike(validator.name(), leaving.name()), new HoldsSeat(validator.name()));
         }
+        Governance inForce = context.config().governance().orElseThrow();
         for (Governor governor : governors(context)) {
-            boolean belongs = accounts.get(context, governor.account()).equals(Optional.of(leaving.number()));
+            // The leaving organisation may have admitted the account of a coming governor, to make this call revert.
+            boolean belongs = inForce.find(governor.account()).isPresent()
+                    && accounts.get(context, governor.account()).equals(Optional.of(leaving.number()));
             require(!belongs && !Names.lookAlike(governor.name(), leaving.name()), new HoldsSeat(governor.name()));
         }
     }
@@ -252,7 +256,12 @@ public final class MembersContract extends QuotaRecords {
                 .filter(one -> one.nodes().contains(node))
                 .map(Organisation::name)
                 .findFirst();
-        requireOwn(owner, name, admitted || byGovernors(context));
+        if (isTakenOver(context, owner, name, admitted)) {
+            all = all.withNode(owner.get(), node, false);
+            context.emit(new NodeChanged(owner.get(), node, false));
+        } else {
+            requireOwn(owner, name, admitted || byGovernors(context));
+        }
         Directory next = all.withNode(name, node, admitted);
         if (admitted) {
             ValidatorSet validators = ((SystemContext) context).decidedConfig().validators();
@@ -274,6 +283,10 @@ public final class MembersContract extends QuotaRecords {
         Organisation organisation = find(MembersState.directory(context), name);
         requireGatekeeper(context, name);
         Membership before = MembersState.membership(context, account);
+        if (isTakenOver(context, before.organisation(), name, admitted)) {
+            setAccount(context, before.organisation().get(), account, false);
+            before = MembersState.membership(context, account);
+        }
         requireOwn(before.organisation(), name, admitted || byGovernors(context));
         Optional<Governor> seat = governors((SystemContext) context).stream()
                 .filter(governor -> governor.account().equals(account))
@@ -320,6 +333,11 @@ public final class MembersContract extends QuotaRecords {
             quotas.update(context, payer, Limits.NONE, limits -> limits.withEachAccount(call.quota()));
         }
         context.emit(new AccountQuotaSet(name, call.account(), call.quota()));
+    }
+
+    /** The governors admit what another organisation has: else its gatekeeper could veto their proposal by being first. */
+    private static boolean isTakenOver(CallContext context, Optional<String> owner, String name, boolean admitted) {
+        return admitted && byGovernors(context) && !owner.orElse(name).equals(name);
     }
 
     /** The governors may remove what is gone: else a gatekeeper could make their proposal revert by being first. */

@@ -298,6 +298,41 @@ class RemovalTest {
     }
 
     @Test
+    void noGatekeeperVetoesAnAdmissionByAdmittingTheKeyFirst() throws ContractRevert {
+        NodeId node = new NodeId(key("gouda node"));
+        decide(grant("gatekeeper", clerk, "delft"), grant("gatekeeper", breda, "breda"));
+        bench.call(clerk, new AdmitAccount("delft", guest));
+        bench.call(clerk, new MembersContract.AdmitNode("delft", node));
+        decide(grant("reader", guest, ""));
+        assertReverts("OtherOrganisation", () -> bench.call(breda, new AdmitAccount("breda", guest)));
+        assertReverts("OtherOrganisation", () -> bench.call(breda, new MembersContract.AdmitNode("breda", node)));
+
+        decide(
+                new AdmitOrganisation("gouda"),
+                new AdmitAccount("gouda", guest),
+                new MembersContract.AdmitNode("gouda", node));
+
+        assertThat(bench.query(new MembersContract.OrganisationOf(guest))).contains("gouda");
+        assertThat(reads(guest)).as("a role from its time with delft").isFalse();
+        assertThat(bench.query(new MembersContract.AllMembers()).organisations())
+                .filteredOn(organisation -> organisation.nodes().contains(node))
+                .extracting(Directory.Organisation::name)
+                .containsExactly("gouda");
+    }
+
+    @Test
+    void noGatekeeperVetoesItsRemovalByAdmittingTheNextGovernor() throws ContractRevert {
+        decide(grant("gatekeeper", clerk, "delft"));
+        bench.call(clerk, new AdmitAccount("delft", guest));
+
+        decide(
+                new Change.AddGovernor(new Governor("gouda", guest, key("gouda recovery"))),
+                new RemoveOrganisation("delft"));
+
+        assertThat(bench.query(new MembersContract.OrganisationOf(clerk))).isEmpty();
+    }
+
+    @Test
     void oneAdminCannotSpeakForTwoOrganisations() throws ContractRevert {
         decide(new SetAdminRole("stopper", "chief"), grant("chief", clerk, ""));
 
