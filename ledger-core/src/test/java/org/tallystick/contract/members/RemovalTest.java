@@ -333,6 +333,19 @@ class RemovalTest {
     }
 
     @Test
+    void onlyAnAdmissionKeepsARoleFromOtherGatekeepers() throws ContractRevert {
+        decide(grant("gatekeeper", clerk, "delft"), grant("reader", guest, ""));
+        bench.call(clerk, new AdmitAccount("delft", guest));
+        bench.call(clerk, new RemoveAccount("delft", guest));
+        assertThat(reads(guest)).isFalse();
+
+        decide(new AdmitOrganisation("auditors"), new AdmitAccount("auditors", guest), grant("reader", guest, ""));
+        assertReverts("OtherOrganisation", () -> bench.call(clerk, new AdmitAccount("delft", guest)));
+        assertReverts("OtherOrganisation", () -> bench.call(clerk, new RemoveAccount("delft", guest)));
+        assertThat(reads(guest)).isTrue();
+    }
+
+    @Test
     void oneAdminCannotSpeakForTwoOrganisations() throws ContractRevert {
         decide(new SetAdminRole("stopper", "chief"), grant("chief", clerk, ""));
 
