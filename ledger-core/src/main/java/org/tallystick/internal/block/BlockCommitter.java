@@ -99,8 +99,7 @@ public final class BlockCommitter {
                                 "its sequence number was used in blocks that this node has skipped; a node that keeps"
                                         + " them can tell whether by this transaction")));
         mempool.dropExpired(head.header().timestamp()).forEach(this::drop);
-        mempool.dropUnfit(intake::stillFits) // epochs may have ended meanwhile
-                .forEach(this::drop);
+        intake.dropUnfit(); // epochs may have ended meanwhile
         mempool.dropForeign(account -> true, head).forEach(this::drop);
         intake.dropOverQuota(List.of());
         tree.prune(head).forEach(given -> intake.takeBack(given.transactions()));
@@ -140,7 +139,7 @@ public final class BlockCommitter {
         tree.prune(step.last()).forEach(given -> intake.takeBack(given.transactions()));
         dropForeign(step);
         if (!last.configHash().equals(last.nextConfigHash())) { // an epoch has ended
-            mempool.dropUnfit(intake::stillFits).forEach(this::drop);
+            intake.dropUnfit();
         }
         intake.dropOverQuota(included);
         intake.tellWork(); // first, or the engine would ask for a block of what is final

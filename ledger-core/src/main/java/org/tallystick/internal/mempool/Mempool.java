@@ -293,6 +293,14 @@ public final class Mempool {
         return keepOnly("the ledger's parameters no longer allow it", true, held -> fits.test(held.transaction));
     }
 
+    /** Drops what is valid beyond a time in milliseconds, and so too long for a block now. It may fit a later block. */
+    public synchronized List<Dropped> dropValidBeyond(long time) {
+        return keepOnly(
+                "it is valid for longer than the ledger's parameters now allow",
+                false,
+                held -> held.body().validUntil() <= time);
+    }
+
     /**
      * Drops what a quota no longer covers, so that no engine waits for a block that cannot come. What this misses, such as
      * an account whose limit was lowered, is found when a block is built or the transaction is overdue.

@@ -317,8 +317,14 @@ public final class TransactionAdmission {
         return admission;
     }
 
-    /** Whether the settings of the epoch that begins now allow a transaction that was accepted in the one before. */
-    public boolean stillFits(EncodedTransaction transaction) {
+    /** Drops what was accepted in an earlier epoch, and does not fit the present parameters. On the ledger thread. */
+    public void dropUnfit() {
+        mempool.dropUnfit(this::stillFits).forEach(submissions::drop);
+        long lifetime = chain.head().outlook().config().parameters().maxTransactionLifetimeMs();
+        mempool.dropValidBeyond(clock.common() + lifetime).forEach(submissions::drop);
+    }
+
+    private boolean stillFits(EncodedTransaction transaction) {
         Parameters now = chain.head().outlook().config().parameters();
         Transaction body = transaction.transaction().body();
         return transaction.bytes().size() <= now.maxTransactionBytes()

@@ -13,17 +13,26 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.RecoveryResult;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.Transaction;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimContracts;
 import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimGovernors;
 import org.tallystick.testkit.sim.SimMachine;
@@ -122,6 +131,31 @@ class MembershipTest {
         });
         runOn(20);
         comeToRest();
+    }
+
+    @Test
+    void aPendingCallThatOutlastsAShorterLifetimeLeavesTheMempool() {
+        open(4, 0, 1);
+        runOn(2);
+        SimMachine machine = cluster.machine(0);
+        MockSigner key = MockSigner.numbered(4_711);
+        EncodedCall call = SimContracts.encode(new GovernanceContract.Withdraw());
+        Transaction early = Transaction.builder(machine.ledger().chainId(), AccountCodec.idOf(key.publicKey()))
+                .place(0, 1)
+                .validUntil(new SimCaller(cluster).now().plus(Duration.ofMinutes(50)))
+                .call(GovernanceContract.ID, call.call())
+                .build();
+        CompletableFuture<SubmitResult> result = machine.ledger().submit(TransactionCodec.sign(early, List.of(key)));
+        runOn(2);
+        assertThat(result).isNotDone();
+
+        governors.decide(new Change.SetParameters(parameters(300, 100).toBuilder()
+                .maxTransactionLifetime(Duration.ofMinutes(30))
+                .build()));
+        runUntilDecided(60);
+
+        assertThat(cluster.runUntil(result::isDone, 5 * SECOND)).isTrue();
+        assertThat(result.join()).isInstanceOf(SubmitResult.Indeterminate.class);
     }
 
     @Test
