@@ -113,6 +113,12 @@ public interface Projection extends LedgerService {
     Lag lag();
 
     /**
+     * The height up to which the copy has this node's blocks, and has deleted the rows derived from attachments that they erase;
+     * -1 if it has no block of the node's present history. The node confirms no later erasure. May block to read the node's store.
+     */
+    long erasedUpTo();
+
+    /**
      * Reads rows. Blocks while the database works.
      *
      * @throws IllegalArgumentException when a name, field or value does not fit

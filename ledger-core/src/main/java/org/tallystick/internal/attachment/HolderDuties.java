@@ -278,11 +278,6 @@ final class HolderDuties {
     /** The word is given only when the host and the projection have deleted what they derived. */
     void confirm() throws IOException {
         Cursors at = cursors;
-        long projected = node.ledger.head().height()
-                - node.ledger
-                        .service(Projection.class)
-                        .map(lists -> lists.lag().blocks())
-                        .orElse(0L);
         for (long turn = at.told + 1; turn <= at.erased && at == cursors; turn++) {
             options.onErased().accept(order(turn));
             at.told = turn;
@@ -291,8 +286,16 @@ final class HolderDuties {
             return;
         }
         long upTo = Math.max(at.looked, duties.confirmed().orElse(0L));
+        long last = Math.min(at.erased, at.told);
+        if (upTo >= last) {
+            return;
+        }
+        long projected = node.ledger
+                .service(Projection.class)
+                .map(Projection::erasedUpTo)
+                .orElse(Long.MAX_VALUE);
         boolean named = false;
-        while (upTo < Math.min(at.erased, at.told)) {
+        while (upTo < last) {
             ErasureOrder next = order(upTo + 1);
             if (next.height() > projected) {
                 break;

@@ -117,6 +117,10 @@ final class SqlPosition {
 
     /** Whether this node has the block of a mark. */
     boolean isOnChain(Mark mark) {
+        return isOnChain(mark, ledger);
+    }
+
+    static boolean isOnChain(Mark mark, Ledger ledger) {
         return mark.height() >= 0 && ledger.blockHash(mark.height()).join().equals(Optional.of(mark.hash()));
     }
 

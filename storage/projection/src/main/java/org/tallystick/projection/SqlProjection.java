@@ -252,6 +252,12 @@ public final class SqlProjection implements Projection {
     }
 
     @Override
+    public long erasedUpTo() {
+        Mark mark = status.verified(); // it can outlast its history while the database fails
+        return ledger != null && SqlPosition.isOnChain(mark, ledger) ? mark.events() : -1;
+    }
+
+    @Override
     public List<String> warnings() {
         Map<String, Long> rejected = status.rejected();
         if (rejected.isEmpty()) {

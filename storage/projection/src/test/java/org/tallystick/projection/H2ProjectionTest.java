@@ -2,9 +2,13 @@ package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -64,6 +68,39 @@ class H2ProjectionTest extends ProjectionContract {
         }
         assertThat(sql("select note from ledger_grants_given")).containsExactly("second");
         assertThat(sql("select note from ledger_grants_given_events")).containsExactly("second");
+    }
+
+    @Test
+    void aHeightOfALostHistoryCoversNoErasureOnceTheNodeHasOvertakenIt() throws Exception {
+        sql("create table children (bill varchar)");
+        try (Ledger lost = Town.node(directory).open();
+                Ledger present = Town.node(directory.resolve("present")).open();
+                SqlProjection lists = SqlProjection.into(source()).erasing("children", "bill")) {
+            IntStream.range(0, 3).forEach(order -> Town.call(lost, Town.grant(order, 1, "lost")));
+            IntStream.range(0, 6).forEach(order -> Town.call(present, Town.grant(order, 1, "present")));
+            AtomicReference<Ledger> history = new AtomicReference<>(lost);
+            lists.start(following(history));
+            await().atMost(PATIENCE)
+                    .until(() -> lists.erasedUpTo() == lost.head().height());
+
+            sql("alter table children rename to hidden");
+            history.set(present);
+            await().atMost(PATIENCE)
+                    .until(() -> sql("select 1 from ledger_grants_given").size() == 6);
+            assertThat(lists.erasedUpTo()).isEqualTo(-1);
+
+            sql("alter table hidden rename to children");
+            await().atMost(PATIENCE)
+                    .until(() -> lists.erasedUpTo() == present.head().height());
+        }
+    }
+
+    /** A node whose store can be replaced while its services run. */
+    private static Ledger following(AtomicReference<Ledger> history) {
+        return (Ledger) Proxy.newProxyInstance(
+                Ledger.class.getClassLoader(),
+                new Class<?>[] {Ledger.class},
+                (proxy, method, arguments) -> method.invoke(history.get(), arguments));
     }
 
     @Test

@@ -35,6 +35,11 @@ class StatusCommandTest {
         }
 
         @Override
+        public long erasedUpTo() {
+            return -1;
+        }
+
+        @Override
         public RowPage list(Selection selection) {
             throw new UnsupportedOperationException();
         }
