@@ -38,7 +38,8 @@ public abstract class AttachmentRecords extends RecordContract {
     /**
      * Makes or changes a retention class.
      *
-     * @param days the term, 1 to 40,000; counts from the registration of each later attachment
+     * @param days the term, 1 to 40,000; counts from the registration of each later attachment, and never ends within
+     *     the call-off period
      * @param callOffHours for how long an {@link Erase} waits and can be {@linkplain CallOff called off}, 0 to 720; with 0 it
      *     comes into force at once. After a reduction no order comes into force before the old period has passed once.
      * @param nodes asked to hold it; each is a holder only while it {@linkplain CheckIn consents}

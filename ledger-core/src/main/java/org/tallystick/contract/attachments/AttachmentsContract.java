@@ -258,6 +258,8 @@ public final class AttachmentsContract extends AttachmentRecords {
         if (terms.replaces().isPresent()) {
             replace(context, entries().live(context, terms.replaces().get()), terms, commitment);
         }
+        Instant endOfTerm = now.plus(Duration.ofDays(rules.days()));
+        Instant earliest = holders().stored(context, terms.dataClass()).earliestErasure(now);
         entries()
                 .put(
                         context,
@@ -265,7 +267,7 @@ public final class AttachmentsContract extends AttachmentRecords {
                                 commitment,
                                 terms,
                                 now,
-                                now.plus(Duration.ofDays(rules.days())),
+                                endOfTerm.isBefore(earliest) ? earliest : endOfTerm,
                                 List.of(),
                                 Optional.empty(),
                                 Optional.empty(),

@@ -316,6 +316,18 @@ class AttachmentsContractTest {
     }
 
     @Test
+    void aTermShorterThanThePeriodErasesNothingWithinIt() throws ContractRevert {
+        bench.call(officer, new SetClass(BILLS, 1, 48, List.of(node("town"), node("neighbour"))));
+        Hash bill = register(BILLS);
+        bench.advance(PERIOD.minusMinutes(1));
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(bill)).isFalse();
+        bench.advance(Duration.ofMinutes(1));
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(bill)).isTrue();
+    }
+
+    @Test
     void termsExpireByOrganisationAndOnlyItsHoldersAreAsked() throws ContractRevert {
         DataClass files = new DataClass("archive", "files");
         setClass(files, 0);
