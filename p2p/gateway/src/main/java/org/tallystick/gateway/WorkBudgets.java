@@ -22,8 +22,11 @@ import org.tallystick.gateway.GatewayPayer.Tier;
 final class WorkBudgets {
     private static final int MAX_NAMES_A_TIER = 20_000;
     private static final double FADING_NANOS = (double) TimeUnit.SECONDS.toNanos(50);
-    /** The most that one charge adds to a group, in allowances: a single slow request must not stop its neighbours. */
-    private static final double MAX_GROUP_CHARGE = 0.1;
+    /**
+     * The most that one charge adds to a group, in allowances. It is below a third, so one slow request does not stop its
+     * neighbours; with much less, slow requests of ever new clients would never exhaust their group.
+     */
+    private static final double MAX_GROUP_CHARGE = 0.3;
     /** The most usage of a client, in allowances; it is back at one after 35 s. */
     private static final double MAX_CLIENT_USAGE = 2;
 

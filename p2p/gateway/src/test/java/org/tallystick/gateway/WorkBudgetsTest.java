@@ -78,6 +78,29 @@ class WorkBudgetsTest {
         assertThat(budgets.allows(address("192.0.2.1"))).isTrue();
     }
 
+    /** The part of one thread that fresh clients get when each asks for a list that runs into its limit of 5 s. */
+    private double shareOfSlowLists(IntFunction<GatewayPayer> freshClient) {
+        int rounds = 1_000;
+        int served = 0;
+        for (int round = 0; round < rounds; round++) {
+            GatewayPayer client = freshClient.apply(round);
+            boolean allowed = budgets.allows(client);
+            now += TimeUnit.SECONDS.toNanos(5);
+            if (allowed) {
+                budgets.charge(client, 5_000);
+                served++;
+            }
+        }
+        return (double) served / rounds;
+    }
+
+    @Test
+    void slowRequestsOfFreshClientsDoNotKeepAThreadBusyForOneSiteOrOrganisation() {
+        assertThat(shareOfSlowLists(round -> address("2001:db8:1:" + Integer.toHexString(round) + "::1")))
+                .isLessThan(0.55);
+        assertThat(shareOfSlowLists(round -> member("delft", round % 250))).isLessThan(0.85);
+    }
+
     @Test
     void refusalsBeyondTheBudgetDoNotDriveUpTheGroups() {
         for (int i = 0; i < 100_000; i++) {
