@@ -126,13 +126,17 @@ final class Readers {
         Decision decision;
         try {
             requireInTime(statement);
-            if (session.isEmpty()) {
-                requireSigned(statement, request.addresses);
+            List<TransactionSignature> signatures = statement.signatures();
+            if (session.isEmpty()) { // only one, since a stranger can make any number of good signatures
+                requireSigned(statement, signatures.subList(0, 1), request.addresses);
             }
             require(
-                    areKeysOf(statement.account(), statement.signatures()),
+                    areKeysOf(statement.account(), signatures),
                     "WRONG_SIGNERS",
-                    "these are not the present keys of account " + statement.account() + ", or too few");
+                    "these are not the present keys of account " + statement.account() + ", once each, or too few");
+            if (session.isEmpty() && signatures.size() > 1) {
+                requireSigned(statement, signatures, request.addresses);
+            }
             decision = judge(statement.account(), request.scope);
         } catch (HttpProblem ended) { // or an old statement could still cause work at the cost of its account
             forget(key);
@@ -168,13 +172,12 @@ final class Readers {
                 "a statement ends within 10 minutes; the time here is " + now);
     }
 
-    private void requireSigned(ReaderStatement statement, List<URI> addresses) {
+    private void requireSigned(ReaderStatement statement, List<TransactionSignature> signatures, List<URI> addresses) {
         List<String> audiences =
                 addresses.stream().map(Addresses::origin).distinct().toList();
         require(
                 audiences.stream()
-                        .anyMatch(audience ->
-                                areValid(statement.signatures(), statement.message(ledger.chainId(), audience))),
+                        .anyMatch(audience -> areValid(signatures, statement.message(ledger.chainId(), audience))),
                 "BAD_SIGNATURE",
                 "the statement is not signed for this ledger and "
                         + (audiences.isEmpty() ? "an address of this gateway" : String.join(" or ", audiences)));
@@ -186,7 +189,8 @@ final class Readers {
 
     private boolean areKeysOf(AccountId account, List<TransactionSignature> signatures) {
         Set<PublicKey> keys = signatures.stream().map(TransactionSignature::key).collect(Collectors.toSet());
-        return AccountCodec.areKeysOf(account, ledger.state().keys(account).join(), keys);
+        return keys.size() == signatures.size()
+                && AccountCodec.areKeysOf(account, ledger.state().keys(account).join(), keys);
     }
 
     private Decision judge(AccountId account, String scope) {

@@ -93,12 +93,29 @@ class GatewayAccessTest extends GatewayFixture {
                         "401 WRONG_SIGNERS",
                         statement(gateway.uri(), Town.id(MUNICIPALITY), 60, FAMILY),
                         "401 WRONG_SIGNERS",
+                        statement(gateway.uri(), id, 60, MUNICIPALITY) + "."
+                                + FOUNDATION.publicKey().encoded().toHex() + "." + "0".repeat(128),
+                        "401 BAD_SIGNATURE",
                         statement(gateway.uri(), id, 60),
                         "401 MALFORMED")
                 .forEach((shown, expected) -> {
                     token = shown;
                     assertThat(outcome(get("/v1/status"))).isEqualTo(expected);
                 });
+    }
+
+    @Test
+    void aStatementGetsOneSignatureCheckedUnlessItHasTheKeysOfItsAccountOnceEach() {
+        gateway.reader(Town.id(FAMILY));
+        open();
+        AccountId id = Town.id(FAMILY);
+        String neverChecked = "." + FOUNDATION.publicKey().encoded().toHex() + "." + "0".repeat(128);
+        for (String padded : List.of(
+                statement(gateway.uri(), id, 60, FAMILY) + neverChecked,
+                statement(gateway.uri(), id, 60, FAMILY, FAMILY))) {
+            token = padded;
+            assertThat(outcome(get("/v1/status"))).isEqualTo("401 WRONG_SIGNERS");
+        }
     }
 
     @Test
