@@ -21,6 +21,7 @@ final class Dispatcher {
 
     private final List<Route> routes = new ArrayList<>();
     private final Map<Route.Worker, FairWorker> workers = new EnumMap<>(Route.Worker.class);
+    private final GroupWorkers attachments;
     private final Ledger ledger;
     private final PageFiles files;
     private final WorkBudgets budgets;
@@ -35,10 +36,11 @@ final class Dispatcher {
         this.ledger = ledger;
         this.files = new PageFiles(settings.application());
         for (Route.Worker worker : Route.Worker.values()) {
-            if (worker != Route.Worker.NONE) {
+            if (worker != Route.Worker.NONE && worker != Route.Worker.ATTACHMENTS) {
                 workers.put(worker, new FairWorker(worker.name().toLowerCase(Locale.ROOT), runtime, budgets));
             }
         }
+        this.attachments = new GroupWorkers("attachments", runtime, budgets);
         this.budgets = budgets;
         FairWorker checks = new FairWorker("readers", runtime, budgets, Readers.MAX_CHECK_MILLIS);
         this.readers = new Readers(ledger, settings, runtime::nanoTime, checks);
@@ -141,14 +143,14 @@ final class Dispatcher {
                 : readers.authorize(request);
     }
 
-    /** Answers a request that was admitted and has arrived whole. */
+    /** Answers a request that was admitted and has arrived whole. Only on the server's thread. */
     void work(Route route, GatewayRequest request) {
         Supplier<Object> step = () -> handle(route, request);
         boolean isLarge = request.size > GatewayPlaces.FREE_BYTES;
         Route.Worker worker = route.worker() == Route.Worker.NONE && isLarge ? Route.Worker.BODIES : route.worker();
         CompletableFuture<Object> handled = worker == Route.Worker.NONE
                 ? CompletableFuture.supplyAsync(step, Runnable::run)
-                : request.queue(workers.get(worker), request.payer, step);
+                : request.queue(workerOf(worker, request.payer), request.payer, step);
         // What waits for the node must not keep the request in memory after its client has gone.
         AtomicReference<CompletableFuture<Object>> waiting = new AtomicReference<>(request.answer);
         request.answer.whenComplete((answer, fault) -> waiting.set(null));
@@ -159,6 +161,10 @@ final class Dispatcher {
                         ? answer
                         : HttpAnswer.json(200, answer))
                 .whenComplete((answer, fault) -> complete(waiting.get(), answer, fault));
+    }
+
+    private FairWorker workerOf(Route.Worker kind, GatewayPayer payer) {
+        return kind == Route.Worker.ATTACHMENTS ? attachments.of(payer) : workers.get(kind);
     }
 
     private static void complete(CompletableFuture<Object> waiting, Object answer, Throwable fault) {

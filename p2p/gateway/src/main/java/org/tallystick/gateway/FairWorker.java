@@ -48,10 +48,19 @@ final class FairWorker {
 
     /** For jobs whose cost a client cannot choose, so that it does not pay for a slow machine. */
     FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets, double maxChargeMillis) {
+        this(runtime.serial(name), runtime, budgets, maxChargeMillis);
+    }
+
+    /** Borrows one thread at a time, while it has work. */
+    FairWorker(Executor threads, NodeRuntime runtime, WorkBudgets budgets) {
+        this(threads, runtime, budgets, Double.POSITIVE_INFINITY);
+    }
+
+    private FairWorker(Executor thread, NodeRuntime runtime, WorkBudgets budgets, double maxChargeMillis) {
         this.maxChargeMillis = maxChargeMillis;
         this.runtime = runtime;
         this.budgets = budgets;
-        this.thread = runtime.serial(name);
+        this.thread = thread;
         this.unpaidFrom = runtime.nanoTime();
     }
 
@@ -62,6 +71,10 @@ final class FairWorker {
         job.result.whenComplete((value, fault) -> forget(job));
         wake();
         return job.result;
+    }
+
+    synchronized boolean isIdle() {
+        return !running && paid.isEmpty() && unpaid.isEmpty();
     }
 
     private synchronized void forget(Job<?> job) {

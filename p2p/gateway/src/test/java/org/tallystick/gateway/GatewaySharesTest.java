@@ -6,6 +6,8 @@ import static org.tallystick.projection.Town.FAMILY;
 import static org.tallystick.projection.Town.MUNICIPALITY;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.TransactionCodec;
@@ -315,6 +318,34 @@ class GatewaySharesTest extends GatewayFixture {
         assertThat(statusLeftOpen(from(HOSTILE, forwarded.formatted("192.0.2.4"))))
                 .isEqualTo("200");
         assertThat(status(from(HOSTILE, forwarded.formatted("192.0.2.5")))).isEqualTo("503");
+    }
+
+    @Test
+    void aHolderThatStallsOneNetworksRequestDelaysNoOtherReaderOfPersonalData() throws Exception {
+        CompletableFuture<Void> asked = new CompletableFuture<>();
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        InvocationHandler stallsForTheFamily = (proxy, method, arguments) -> {
+            if (method.getName().equals("about") && arguments[0].equals(Town.id(FAMILY))) {
+                asked.complete(null);
+                answered.join();
+            }
+            return method.getReturnType() == List.class ? List.of() : null;
+        };
+        LedgerAttachments attachments = (LedgerAttachments) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {LedgerAttachments.class}, stallsForTheFamily);
+        gateway.limits(new GatewayLimits(1_000, 100_000, NEVER)).publicScope("personal");
+        open(Town.node(directory).service(attachments));
+        try {
+            Socket stalled = from(HOSTILE, streamOf(FAMILY).replace("/v1/streams/blocks", "/v1/me"));
+            asked.join();
+
+            assertThat(status(from("127.7.0.1", streamOf(Town.key(99)).replace("/v1/streams/blocks", "/v1/me"))))
+                    .isEqualTo("200");
+            assertThat(outcome(get("/v1/me"))).isEqualTo("200");
+            assertThat(stalled.getInputStream().available()).isZero();
+        } finally {
+            answered.complete(null);
+        }
     }
 
     @Test
