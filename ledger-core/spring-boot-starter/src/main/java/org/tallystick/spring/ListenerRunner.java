@@ -130,10 +130,15 @@ final class ListenerRunner implements Runnable {
                 polls++) {
             pause(POLL_MS);
         }
+        Position handled = cursor.handled();
+        if (handled.block().isEmpty() && handled.height() > ledger.head().height() + 1) {
+            // It began after pruned blocks that the ledger has lost, and has handled nothing that must be undone.
+            advance(Cursor.startOf(ledger.firstKept()), () -> {});
+            return Optional.empty();
+        }
         if (isOnChain(furthest)) {
             return Optional.of(furthest);
         }
-        Position handled = cursor.handled();
         if (isOnChain(handled)) {
             // The blocks that were scanned beyond it had no event for it, so their loss would undo nothing.
             boolean mustWait = handled.nextHeight() < ledger.firstKept()

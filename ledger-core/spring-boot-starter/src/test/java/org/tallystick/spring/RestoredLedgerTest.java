@@ -89,6 +89,24 @@ class RestoredLedgerTest {
     }
 
     @Test
+    void aListenerThatBeganBeyondTheRestoredBlocksSkipsNothing() {
+        host().run(context -> {
+            ring(context, 1);
+            awaitNotes(database, 1L);
+        });
+        JdbcTemplate sql = new JdbcTemplate(database);
+        sql.update("delete from notes");
+        // As it stands after a first start on a node that had pruned 999 blocks.
+        sql.update("update listener_positions set block_height = 1000, event_index = 0, block_hash = null");
+
+        host().run(context -> {
+            ring(context, 2);
+
+            awaitNotes(database, 1L, 2L);
+        });
+    }
+
+    @Test
     void lostBlocksWithoutAnEventForTheListenerSkipNothing() {
         host().run(context -> {
             ring(context, 1);
