@@ -129,7 +129,7 @@ class PersonalDataIT extends Holders {
         Hash goes = claim(0);
         Hash frozen = claim(0);
         call(COURT, new SetHold(frozen, "case 12", true));
-        assertThatThrownBy(() -> erase(frozen)).hasMessageContaining("frozen for the legal case case 12");
+        assertThatThrownBy(() -> erase(frozen)).hasMessageContaining("frozen for the legal case \"case 12\"");
         assertThatThrownBy(() -> call(OFFICER, new SetHold(frozen, "case 12", false)))
                 .hasMessageContaining("legal-hold");
         decide(new Erase(List.of(frozen)));
