@@ -226,6 +226,13 @@ class StarterTest {
     @EnabledOnOs(OS.LINUX)
     @LongRun
     void redeploymentsLeaveNoThreadPortFileOrClassLoader() throws Exception {
+        // What libraries set up once keeps the class loader of the first start. That must not depend on the order of
+        // the tests.
+        host().withPropertyValues(
+                        "tallystick.gateway.listen=127.0.0.1:0",
+                        "tallystick.directory=" + directory.resolve("first"),
+                        "tallystick.projection=false")
+                .run(context -> assertThat(context).hasNotFailed());
         List<WeakReference<ClassLoader>> loaders = new ArrayList<>(List.of(redeploy()));
         int descriptors = new File("/proc/self/fd").list().length;
         for (int i = 0; i < RunLength.of(2, 20); i++) {
