@@ -18,7 +18,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.projection.SqlProjection;
 
 /** A node that is embedded in a host, whose umask it cannot choose. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(OS.WINDOWS) // it has no POSIX permissions
 class OwnerOnlyTest {
     @TempDir
     private Path directory;

@@ -270,7 +270,7 @@ public final class Mempool {
 
     /**
      * Drops what some accounts have signed with keys that they no longer have, or may no longer write. Calls that may rest
-     * on an exemption from admission are checked whoever sent them.
+     * on an exemption from admission are checked for every sender.
      */
     public synchronized List<Dropped> dropForeign(Predicate<AccountId> changed, StateReads state) {
         return keepOnly(
