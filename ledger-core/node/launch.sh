@@ -22,10 +22,15 @@ done
 if [ "$subcommand" = run ]; then
     # Else one call or query that asks for a huge array would end every node. Platforms set these in JAVA_TOOL_OPTIONS.
     tuning="-XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
-    trap '' HUP USR1 # also while Java starts
+    trap '' HUP USR1 USR2 # also while Java starts
+    export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 else
     tuning="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 fi
+
+# To keep its counters Java changes to a directory in /tmp, and stays there if it may not read the one that it came from,
+# as after sudo in /root. Relative names would then put keys and backups into /tmp.
+{ [ -r . ] && [ -x . ]; } || tuning="$tuning -XX:-UsePerfData"
 
 # Standard output is for the result alone, so the JVM's own messages go to standard error.
 set -f

@@ -3,8 +3,12 @@ package org.tallystick.gateway;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -99,12 +103,17 @@ final class GatewayCertificate implements Supplier<SSLContext>, AutoCloseable {
     }
 
     private static String reason(Exception fault) {
+        if (fault instanceof AccessDeniedException) { // as when a renewal job has written it as root
+            return "the user " + System.getProperty("user.name") + " may not read it";
+        } else if (fault instanceof NoSuchFileException) {
+            return "there is no such file";
+        }
         return fault.getMessage() == null ? "it is incomplete" : fault.getMessage();
     }
 
     private byte[] read() throws IOException {
-        if (!Files.isRegularFile(file)) { // a pipe would block
-            throw new IOException("there is no such file, or it is not a regular one");
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) { // a pipe would block
+            throw new IOException("it is not a regular file");
         }
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(MAX_FILE_BYTES);
@@ -112,6 +121,9 @@ final class GatewayCertificate implements Supplier<SSLContext>, AutoCloseable {
     }
 
     private Loaded load(byte[] content) throws IOException, GeneralSecurityException {
+        if (new String(content, StandardCharsets.ISO_8859_1).contains("-----BEGIN ")) {
+            throw new KeyStoreException("it is PEM; convert certificate and key with openssl pkcs12 -export");
+        }
         char[] secret = password.get();
         KeyStore store = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
         store.load(new ByteArrayInputStream(content), secret);

@@ -31,6 +31,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.projection.Town;
 
@@ -203,5 +204,8 @@ class GatewayCertificateTest {
         assertThatThrownBy(() -> open(onlyCertificate))
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("no private key");
+        assertThatThrownBy(
+                        () -> open(Bytes.utf8("-----BEGIN CERTIFICATE-----\n").toArray()))
+                .hasMessageContaining("it is PEM");
     }
 }

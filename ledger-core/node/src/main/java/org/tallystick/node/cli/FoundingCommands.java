@@ -59,7 +59,7 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            NodeSettings settings = program.settings();
+            NodeSettings settings = program.settingsAsOwner();
             new NodeSettings("--", Map.of(Setting.LISTEN, listen)).transport();
             Path file = settings.file(MemberCard.FILE);
             if (Files.exists(file)) {

@@ -15,7 +15,7 @@ final class Signals {
     static void ignoreHangUps() {
         try {
             Object ignore = handlerType().getField("SIG_IGN").get(null);
-            install(List.of("HUP", "USR1"), ignore);
+            install(List.of("HUP", "USR1"), ignore); // only the launcher can take SIGUSR2 from the JVM
         } catch (ReflectiveOperationException e) {
             LoggerFactory.getLogger(Signals.class).warn("SIGHUP may end this node: {}", e.toString());
         }

@@ -3,6 +3,7 @@ package org.tallystick.node.cli;
 import static org.tallystick.codec.JsonText.object;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.StoreReport;
+import org.tallystick.crypto.JdkProvider;
+import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cli.Tallystick.Local;
@@ -54,7 +57,7 @@ final class StoreCommands {
         @Override
         public Reply run(RunningNode node) throws IOException {
             Checkpoint checkpoint = node.ledger().governance().checkpoint();
-            Files.write(file, checkpoint.toBytes().toArray(), StandardOpenOption.CREATE_NEW);
+            OwnerOnlyFile.create(file, checkpoint.toBytes().toArray(), JdkProvider.random());
             return Reply.ok(
                     file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
                             + checkpoint.config().epoch() + ".",
@@ -81,22 +84,37 @@ final class StoreCommands {
             if (!Files.exists(file)) {
                 throw new NoSuchFileException(file.toString());
             }
-            Path draft =
-                    Files.createTempDirectory(store.getParent(), "restoring-"); // so that a bad backup leaves no store
-            try {
-                LedgerStores.restore(file, RocksDbStorage.at(draft.resolve("store")), genesis);
-                Files.move(draft.resolve("store"), store);
-            } finally {
-                try (Stream<Path> left = Files.walk(draft)) {
-                    for (Path one : left.sorted(Comparator.reverseOrder()).toList()) {
-                        Files.delete(one);
-                    }
+            try (FileChannel lock = FileChannel.open(
+                    settings.file("restore.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                if (lock.tryLock() == null) {
+                    throw Exit.IN_USE.because("another process restores " + store);
                 }
+                restoreWhole(settings.file("restoring"), store, genesis);
             }
             return Reply.ok(
                     "Restored. Next: tallystick run\nA validator votes again after: tallystick propose epoch",
                     "store",
                     store);
+        }
+
+        /** Works in a draft directory, so that a bad backup or a signal leaves no store. */
+        private void restoreWhole(Path draft, Path store, Genesis genesis) throws IOException {
+            deleteTree(draft); // of a restore that was killed
+            OwnerOnlyFile.directory(draft);
+            try {
+                LedgerStores.restore(file, RocksDbStorage.at(draft.resolve("store")), genesis);
+                Files.move(draft.resolve("store"), store);
+            } finally {
+                deleteTree(draft);
+            }
+        }
+
+        private static void deleteTree(Path directory) throws IOException {
+            try (Stream<Path> tree = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
+                for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
+            }
         }
     }
 

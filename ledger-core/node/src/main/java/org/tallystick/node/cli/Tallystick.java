@@ -244,7 +244,10 @@ public final class Tallystick {
         try {
             file.load(new StringReader(Files.readString(home.resolve(FILE)).replaceFirst("^\\uFEFF", "")));
         } catch (NoSuchFileException e) {
-            file.clear(); // the environment and the presets are enough; a file that cannot be read is an error
+            // Without a file, the environment and the presets are enough. A link shows that there should be one.
+            if (Files.isSymbolicLink(home.resolve(FILE))) {
+                throw Exit.USAGE.because(home.resolve(FILE) + " is a link to a file that does not exist");
+            }
         } catch (CharacterCodingException e) {
             throw Exit.USAGE.because(home.resolve(FILE) + " is not valid UTF-8; convert it, as with iconv");
         }
@@ -265,15 +268,26 @@ public final class Tallystick {
     /** The settings for a command that writes into the node's directory. Files that root made there would lock the node out. */
     NodeSettings settingsAsOwner() throws IOException {
         NodeSettings settings = settings();
-        Path keys = settings.path(Setting.KEYS);
-        if (System.getProperty("user.name").equals("root") && Files.exists(keys)) {
-            String owner = Files.getOwner(keys).getName();
-            if (!owner.equals("root")) {
-                throw Exit.USAGE.because(keys + " belongs to " + owner + ", who could not use files that root makes;"
-                        + " run this command as that user");
+        if (System.getProperty("user.name").equals("root")) {
+            for (Path path : pathsOfOwner(settings)) {
+                String owner = Files.getOwner(path).getName();
+                if (!owner.equals("root")) {
+                    throw Exit.USAGE.because(path + " belongs to " + owner + ", who could not use files that root"
+                            + " makes; run this command as that user");
+                }
             }
         }
         return settings;
+    }
+
+    /** What shows the node's user: its keys and its store, or else the directory that was prepared for it. */
+    private static List<Path> pathsOfOwner(NodeSettings settings) {
+        List<Path> used = Stream.of(
+                        settings.path(Setting.KEYS), settings.storage().directory())
+                .filter(Files::exists)
+                .toList();
+        Path home = settings.path(Setting.DIRECTORY);
+        return used.isEmpty() && Files.exists(home) ? List.of(home) : used;
     }
 
     @Command(name = "completion", description = "For bash and zsh: source <(tallystick completion)")

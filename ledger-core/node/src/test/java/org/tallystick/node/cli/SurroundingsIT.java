@@ -73,13 +73,16 @@ class SurroundingsIT extends Terminal {
         theNodeNeverTakesItsOwnStreamsForTheCallers();
         aHugeArrayEndsOnlyItsQueryOrCall();
 
-        run("kill -HUP " + node.pid() + " && kill -USR1 " + node.pid(), Exit.OK);
+        run("for signal in HUP USR1 USR2; do kill -$signal " + node.pid() + "; done", Exit.OK);
         ok("a", "backup whole");
         otherUsersCanReadNothing();
         node.destroy();
         assertThat(node.waitFor()).as("the exit code after SIGTERM").isZero();
 
+        Path ofKilledRestore = Files.createDirectories(directory.resolve("a/restoring/store"));
         run("mv a/store old && cat whole | tallystick restore /dev/stdin", Exit.OK);
+        assertThat(ofKilledRestore.getParent()).doesNotExist();
+        relativeNamesStayInAWorkingDirectoryThatCannotBeListed();
         assertThat(run("TALLYSTICK_DATABASE_URL='jdbc:postgresql://host?password=hunter2' tallystick run", Exit.USAGE))
                 .contains("database.url")
                 .doesNotContain("hunter2");
@@ -95,6 +98,15 @@ class SurroundingsIT extends Terminal {
                         Exit.USAGE))
                 .contains("Set LC_ALL");
         assertThat(member("height", "a", "status")).isEqualTo(height);
+    }
+
+    /** Root reads every directory, unless it gives up its capabilities. */
+    private void relativeNamesStayInAWorkingDirectoryThatCannotBeListed() throws Exception {
+        String plainUser = System.getProperty("user.name").equals("root") ? "setpriv --bounding-set=-all " : "";
+        assertThat(run(
+                        "mkdir -m 300 drop && cd drop && trap 'chmod 700 .' EXIT && " + plainUser + "tallystick keys",
+                        Exit.USAGE))
+                .contains("/drop/a/node.p12");
     }
 
     private void lostOutputHasItsOwnCode() throws Exception {
