@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import test from 'node:test';
 import { runInNewContext } from 'node:vm';
 import { Key, connect, decode, encode, signStatement } from './tallystick.mjs';
-import { reactive, readonly } from './vue.mjs';
+import { reactive, readonly, ref } from './vue.mjs';
 
 const { SHIPPED } = process.env;
 const grant = (to, note) => ({ order: 200, to, amount: 5, purpose: 'SPORT', note, ages: [4] });
@@ -27,7 +27,9 @@ for (const [name, wrap] of Object.entries({ reactive, readonly, deepProxy, deepF
     const client = wrap(await connect(SHIPPED, wrap({ keys: [key] })));
     await client.refresh();
     const { id, receipt } = await client.call('grants', 'Give', wrap(grant(key.account, name)));
-    assert.equal((await client.proveTransaction(id)).call.value.note, name);
+    const { call, checkpoint } = await client.proveTransaction(id);
+    assert.equal(call.value.note, name);
+    await wrap(await connect(SHIPPED, { key, checkpoint })).proveTransaction(id);
     for await (const { data } of client.stream('blocks', wrap({ from: receipt.height }))) {
       assert.equal(data.height, receipt.height);
       break;
@@ -72,6 +74,30 @@ test('an optional field may have the name of a member of all objects', () => {
   const fields = ['constructor', 'valueOf'].map(name => ({ name, type: 'optional', of: { type: 'int' } }));
   const schema = { types: { Odd: fields } };
   assert.deepEqual(decode(schema, { type: 'Odd' }, encode(schema, { type: 'Odd' }, { valueOf: 1 })), { valueOf: 1 });
+});
+
+test('a value that a copy would lose is rejected, and never taken for an absent one', async () => {
+  const key = await Key.generate();
+  const client = await connect(SHIPPED, { key });
+  const schema = { contract: 'c', types: { Cap: [{ name: 'limit', type: 'optional', of: { type: 'int' } }] } };
+  class Form {
+    get limit() { return 5; }
+  }
+  const cycle = {};
+  cycle.limit = cycle;
+  const forms = [new Form(), new FormData(), new Map([['limit', 5]]), Promise.resolve({ limit: 5 }), cycle,
+    Object.create({ limit: 5 }), { limit: () => 5 }, { limit: ref(5) }, { limit: NaN }, { limit: new Date(NaN) }];
+  for (const form of forms) {
+    const rejection = { reason: 'MALFORMED', message: /^Cap.*: expected/ };
+    await assert.rejects(signStatement(client.chainId, schema, 'Cap', form, [key]), rejection);
+    await assert.rejects(client.call('grants', 'Cap', form), rejection);
+    await assert.rejects(client.query('grants', 'Cap', form), rejection);
+  }
+  const model = Object.assign(new Form(), { toJSON: () => ({ limit: 5 }) });
+  assert.deepEqual(decode(schema, { type: 'Cap' }, encode(schema, { type: 'Cap' }, model)), { limit: 5 });
+
+  const gaps = { type: 'list', max: 2, of: { type: 'optional', of: { type: 'int' } } };
+  assert.deepEqual(decode(schema, gaps, encode(schema, gaps, new Array(2))), [null, null]);
 });
 
 test('the module works minified for older browsers, and loads on a server without any web API', async () => {

@@ -51,12 +51,38 @@ function bindMethods(object, prototype) {
 /** Unlike instanceof, this also knows a Date of another frame or of a test runner's sandbox. */
 const isDateObject = value => Object.prototype.toString.call(value) === '[object Date]';
 
-/** A plain copy of a value, which a form cannot change while it is signed. structuredClone rejects a Proxy. */
-function snapshot(value) {
+/** Deeper than any record of a contract, so only a cycle reaches it. */
+const MAX_DEPTH = 64;
+
+/** Whether `Object.entries` misses data of an object: of a Map, a FormData, a Promise, or a class with getters. */
+function hidesData(object) {
+  if (Object.prototype.toString.call(object) !== '[object Object]') return true;
+  const isData = ([name, { get, enumerable, value }]) =>
+    name !== '__proto__' && (get || (enumerable && typeof value !== 'function'));
+  for (let parent = Object.getPrototypeOf(object); parent; parent = Object.getPrototypeOf(parent)) {
+    if (Object.entries(Object.getOwnPropertyDescriptors(parent)).some(isData)) return true;
+  }
+  return false;
+}
+
+/**
+ * A plain copy of a value, which a form cannot change while it is signed. structuredClone rejects a Proxy.
+ * Throws for what a copy or JSON would lose, since an optional field would then count as absent.
+ */
+function snapshot(value, path, depth = 0) {
+  check(typeof value !== 'function', `${path}: expected a value, not a function or signal`);
+  check(typeof value !== 'number' || Number.isFinite(value), `${path}: expected a whole number`);
   if (value === null || typeof value !== 'object') return value;
-  if (isDateObject(value)) return new Date(value);
-  if (Array.isArray(value)) return Array.from(value, snapshot);
-  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, snapshot(member)]));
+  check(depth < MAX_DEPTH, `${path.slice(0, 100)}: expected a value that does not contain itself`);
+  if (isDateObject(value)) {
+    check(!Number.isNaN(value.getTime()), `${path}: expected a time such as 2026-01-31T09:00:00Z`);
+    return new Date(value);
+  }
+  if (Array.isArray(value)) return Array.from(value, (item, i) => snapshot(item, `${path}[${i}]`, depth + 1));
+  if (typeof value.toJSON === 'function') return snapshot(value.toJSON(), path, depth + 1);
+  check(!hidesData(value), `${path}: expected a plain object, not a Map, FormData, Promise, ref or class with getters`);
+  const copyMember = ([name, member]) => [name, snapshot(member, `${path}.${name}`, depth + 1)];
+  return Object.fromEntries(Object.entries(value).map(copyMember));
 }
 
 /** A field of a record. An absent one named `constructor` or `valueOf` is not the function that all objects inherit. */
@@ -150,10 +176,11 @@ const isDate = millis => millis >= -62_135_596_800_000 && millis <= 253_402_300_
 const instant = millis => isDate(millis) ? new Date(Number(millis)).toISOString() : String(millis);
 
 /** The bytes of a value. Numbers may also be BigInt or safe integers, and times Date. */
-export const encode = (schema, type, value, path = 'value') => join(write(schema, type, value, path));
+export const encode = (schema, type, value, path = 'value') => join(write(schema, type, snapshot(value, path), path));
 
 /** The bytes of a call, as a transaction or a proposal has them. */
-export const encodeCall = (schema, name, fields) => encode(schema, named(schema.calls), { ...fields, _type: name }, name);
+export const encodeCall = (schema, name, fields) =>
+  encode(schema, named(schema.calls), { ...snapshot(fields, name), _type: name }, name);
 
 function write(schema, { type, of, max }, value, path) {
   const expect = (holds, what) => check(holds, `${path}: expected ${what}`);
@@ -355,7 +382,7 @@ export async function verifyStatement(chainId, schema, name, { statement, signer
 
 /** Signs a record for another account to submit; gives the value of a field `Signed<name>`. Needs no gateway. */
 export async function signStatement(chainId, schema, name, fields, keys, signer = keys[0].account) {
-  const statement = snapshot(fields);
+  const statement = snapshot(fields, name);
   const signatures = await signAll(keys, ...statementMessage(chainId, schema, name, statement, signer));
   return { ledger: chainId, contract: schema.contract, statement, signer, signatures };
 }
@@ -753,7 +780,9 @@ class Client {
   constructor() {
     bindMethods(this, Client.prototype);
     Object.defineProperty(this, 'contracts', { get: () => this.#contracts }); // so that a frozen client can refresh
-    Object.defineProperty(this, 'genesis', { writable: true, configurable: true }); // a deep freeze fails on bytes
+    for (const name of ['genesis', 'trust']) { // not enumerable, as a deep freeze fails on their bytes
+      Object.defineProperty(this, name, { writable: true, configurable: true });
+    }
   }
 
   /** What follows `Authorization: Bearer`; valid for at least two more minutes. */
@@ -854,7 +883,7 @@ class Client {
   /** Signs a call once, submits it, and gives the final transaction. Throws the contract's reason if it reverts. */
   async call(contract, name, fields = {}) {
     check(this.keys.length, 'connect with a key to make calls', 'NO_KEY');
-    const values = snapshot(fields);
+    const values = snapshot(fields, name);
     const call = encodeCall(await this.schema(contract), name, values);
     while (this.#lanes.size >= Math.min(this.genesis.config.lanes, 64)) await pause(20);
     let own = 0;
@@ -898,7 +927,9 @@ class Client {
   }
 
   /** The gateway's answer to a query; undefined for an absent value. */
-  async query(contract, name, fields = {}) { return (await this.#post(`/v1/contracts/${contract}/queries/${name}`, fields)).value; }
+  async query(contract, name, fields = {}) {
+    return (await this.#post(`/v1/contracts/${contract}/queries/${name}`, snapshot(fields, name))).value;
+  }
 
   /** `{rows, height, position, next}` of a table or event. Options: `where`, `order`, `after`, `limit`. */
   list(contract, name, options) { return this.get(`/v1/contracts/${contract}/rows/${name}`, options); }
@@ -1033,10 +1064,11 @@ class Client {
 
   /** Checks the `value` of a key in a table, null when it has none. It held at the proof's `time`, which a gateway can choose. */
   async proveRow(contract, table, key) {
+    const wanted = snapshot(key, 'key');
     const schema = await this.schema(contract);
     const index = schema.tables.findIndex(one => one.name === table);
     check(index >= 0, `${contract} has the tables ${schema.tables.map(one => one.name).join(', ')}`);
-    const stateKey = toHex(join(index + 1, encode(schema, schema.tables[index].key, key, 'key')));
+    const stateKey = toHex(join(index + 1, encode(schema, schema.tables[index].key, wanted, 'key')));
     const proof = await this.#proveValue(`state/${contract}/${stateKey}`, contract, stateKey);
     return { ...proof, value: proof.value && decode(schema, schema.tables[index].value, proof.value) };
   }
