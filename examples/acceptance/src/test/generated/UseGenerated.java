@@ -16,7 +16,7 @@ import org.openapitools.client.model.ApiSquareOption;
 /** Uses only what the generator made of the OpenAPI document. GeneratedClientsIT compiles and runs it. */
 public final class UseGenerated {
     private static final String NUMBERS = "function delete in var let typeof await export object list string file value"
-            + " json o sb prefix joiner instance builder configuration additionalProperties equals then xAxis toJSON"
+            + " json o sb prefix joiner instance builder configuration additionalProperties then xAxis toJSON"
             + " prototype isOpen constructor valueOf hasOwnProperty";
 
     public static void main(String[] arguments) throws Exception {

@@ -62,7 +62,6 @@ public final class AwkwardNames {
                 int builder,
                 int configuration,
                 int additionalProperties,
-                int equals,
                 int then,
                 int xAxis,
                 int toJSON,
@@ -115,6 +114,42 @@ public final class AwkwardNames {
 
         public record BoxCircle(Box<Circle> box) implements Query<Integer> {}
 
+        /** Generators remove the prefix that all constants share. */
+        public enum Step {
+            STEP_,
+            STEP_1,
+            STEP_class,
+            STEP_STEP_1
+        }
+
+        public enum Flag {
+            flag_value,
+            flag_Value1,
+            flag_value_1,
+            flag_true
+        }
+
+        /** Packages, local variables and methods of generated classes. */
+        public record Scope(
+                @MaxItems(3) List<Circle> org,
+                @MaxItems(3) List<Integer> i,
+                int jakarta,
+                int suffix,
+                int containerPrefix,
+                int yield,
+                int record,
+                int arguments,
+                int undefined,
+                Step step,
+                Flag flag)
+                implements Query<Optional<Shape>> {}
+
+        public record Language(boolean java) implements Query<Integer> {}
+
+        public record Same(Url equals) implements Query<Integer> {}
+
+        public record Indent(Url toIndentedString) implements Query<Integer> {}
+
         public record Added(@MaxBytes(20) String type) implements Event {}
 
         Api() {
@@ -135,6 +170,10 @@ public final class AwkwardNames {
             query(Link.class, (query, state) -> 0);
             query(Capitals.URL.class, (query, state) -> 0);
             query(Pay.class, (query, state) -> query);
+            query(Scope.class, (query, state) -> Optional.empty());
+            query(Language.class, (query, state) -> 0);
+            query(Same.class, (query, state) -> 0);
+            query(Indent.class, (query, state) -> 0);
             query(BoxCircle.class, (query, state) -> 0);
         }
     }

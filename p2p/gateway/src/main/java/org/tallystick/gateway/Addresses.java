@@ -28,6 +28,7 @@ final class Addresses {
     private static final Pattern OWN_PATHS = Pattern.compile("/(v1|app|health|metrics)(/.*)?");
     private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://([^/?#]*)/?(.*)");
     private static final Pattern PROBE_PATHS = Pattern.compile("/metrics|/health/(live|ready)");
+    private static final Pattern PAGES = Pattern.compile("/|/index\\.html|/app/(.*\\.html)?");
     private static final Pattern HEADER_NAMES = Pattern.compile("[\\w, -]{1,1000}");
 
     private final List<URI> given;
@@ -92,6 +93,9 @@ final class Addresses {
      * @throws HttpProblem when the request is for another host or from another site, or has to be redirected
      */
     List<URI> admit(HttpRequest head) {
+        if (head.headers().getAll("host").size() > 1) { // a proxy may have gone by the other
+            throw new HttpProblem(400, "MALFORMED", "send one Host header");
+        }
         Matcher absolute = ABSOLUTE_TARGET.matcher(head.uri());
         if (absolute.matches()) { // RFC 9112, section 3.2.2
             head.headers().set("host", absolute.group(1));
@@ -163,7 +167,7 @@ final class Addresses {
         String origin = head.headers().get("origin");
         if (origin == null) { // another site may link to a page, but not embed an image or script
             return head.headers().get("sec-fetch-site", "").endsWith("-site")
-                    && !List.of("/", Route.APP).contains(pathOf(head));
+                    && !PAGES.matcher(pathOf(head)).matches();
         }
         return !sites.contains(origin) && used.stream().map(Addresses::origin).noneMatch(origin::equals);
     }
@@ -173,7 +177,9 @@ final class Addresses {
         HttpHeaders headers = response.headers();
         if (response.status().equals(HttpResponseStatus.PERMANENT_REDIRECT)) {
             String path = pathOf(head);
-            headers.set("location", path.substring(path.lastIndexOf('/') + 1) + "/");
+            String query = head.uri().substring(path.length());
+            boolean isPrintable = query.chars().allMatch(c -> c > ' ' && c < 0x7F);
+            headers.set("location", path.substring(path.lastIndexOf('/') + 1) + "/" + (isPrintable ? query : ""));
         }
         String origin = head.headers().get("origin", "");
         if (!sites.contains(origin)) {

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,9 @@ import org.tallystick.model.Hash;
 
 /** A request, from its head on. One thread at a time works on it, but the server's thread can end it at any time. */
 final class GatewayRequest {
+    /** The decoder drops further ones in silence, and a list without its last filter would show too much. */
+    private static final int MAX_PARAMETERS = 64;
+
     final String method;
     final String path;
     final HttpHeaders headers;
@@ -54,7 +58,11 @@ final class GatewayRequest {
     private volatile boolean ended;
 
     GatewayRequest(HttpRequest head, List<URI> addresses, GatewayPayer address) {
-        QueryStringDecoder uri = new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, 64, true);
+        QueryStringDecoder uri =
+                new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, MAX_PARAMETERS + 1, true);
+        if (uri.parameters().values().stream().mapToInt(List::size).sum() > MAX_PARAMETERS) {
+            throw new HttpProblem(400, "MALFORMED", "an address has at most " + MAX_PARAMETERS + " parameters");
+        }
         this.method =
                 head.method().equals(HttpMethod.HEAD) ? "GET" : head.method().name();
         this.path = uri.rawPath();
@@ -114,7 +122,7 @@ final class GatewayRequest {
     }
 
     byte[] takeBody() {
-        if (!headers.get("content-type", "").startsWith("application/json")) {
+        if (!headers.get("content-type", "").toLowerCase(Locale.ROOT).startsWith("application/json")) {
             throw new HttpProblem(415, "MALFORMED", "send Content-Type: application/json");
         }
         byte[] once = body;

@@ -12,6 +12,10 @@ import java.util.stream.Stream;
  * systems ignore case. So two names clash when they, or names derived from them, have the same letters and digits.
  */
 final class GeneratedNames {
+    /** Methods that a field's setter can clash with, and the package that a field would hide. */
+    private static final List<String> USED_BY_CLASSES =
+            List.of("equals", "toIndentedString", "toUrlQueryString", "java");
+
     private final List<String> derivations;
     private final Set<String> taken = new HashSet<>();
 
@@ -39,7 +43,7 @@ final class GeneratedNames {
     /** Whether the members of a JSON object can all be fields of one generated class. */
     static boolean canBeFields(List<String> members) {
         GeneratedNames fields = new GeneratedNames("*", "set*", "add*Item");
-        fields.tryToTake("toUrlQueryString");
+        USED_BY_CLASSES.forEach(fields::tryToTake);
         return members.stream().allMatch(fields::tryToTake);
     }
 

@@ -8,9 +8,11 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.tallystick.model.Bytes;
 
@@ -63,8 +65,14 @@ final class PageFiles {
 
     HttpAnswer serve(GatewayRequest request) {
         String name = fileOf(request.path);
-        boolean gzip = request.headers.get("accept-encoding", "").contains("gzip");
+        boolean gzip = acceptsGzip(request.headers.get("accept-encoding", ""));
         return loaded.computeIfAbsent(name + gzip, unused -> load(name, gzip));
+    }
+
+    /** A weight of 0 refuses a coding (RFC 9110, section 12.4.2). */
+    private static boolean acceptsGzip(String codings) {
+        return Stream.of(codings.toLowerCase(Locale.ROOT).replace(" ", "").split(","))
+                .anyMatch(coding -> coding.startsWith("gzip") && !coding.matches("gzip;q=0[.0]*"));
     }
 
     private HttpAnswer load(String name, boolean gzip) {

@@ -56,7 +56,7 @@ public record ReaderStatement(AccountId account, Instant until, List<Transaction
     }
 
     static Optional<ReaderStatement> parse(String header) {
-        if (!header.matches("Bearer [0-9a-f]{64}\\.[0-9]{1,15}(\\.[0-9a-f]{64}\\.[0-9a-f]{128}){1,16}")) {
+        if (!header.matches("(?i:Bearer) [0-9a-f]{64}\\.[0-9]{1,15}(\\.[0-9a-f]{64}\\.[0-9a-f]{128}){1,16}")) {
             return Optional.empty();
         }
         String[] parts = header.split("[ .]");

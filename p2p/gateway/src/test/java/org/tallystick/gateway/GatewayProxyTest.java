@@ -77,7 +77,7 @@ class GatewayProxyTest extends GatewayFixture {
             }
         }
         assertThat(ask(0, "GET /ledger HTTP/1.1", "Host: example.org")).contains("location: ledger/");
-        assertThat(ask(0, "GET /ledger/app?x HTTP/1.1", "Host: example.org")).contains("location: app/");
+        assertThat(ask(0, "GET /ledger/app?x HTTP/1.1", "Host: example.org")).contains("location: app/?x");
         assertThat(statusOf("GET /ledgers/v1/genesis HTTP/1.1", "Host: example.org"))
                 .isEqualTo("404");
         assertThat(ask(1, "GET /v1/openapi.json HTTP/1.0", "Host: example.org").toString())
@@ -92,6 +92,8 @@ class GatewayProxyTest extends GatewayFixture {
         assertThat(statusOf(line, "Host: example.org:444", signedIn())).isEqualTo("421");
         assertThat(statusOf(line, "Host: evil.example", "X-Forwarded-Host: example.org", signedIn()))
                 .isEqualTo("421");
+        assertThat(statusOf(line, "Host: example.org", "Host: evil.example", signedIn()))
+                .isEqualTo("400");
         token = statement(URI.create("http://127.0.0.1:" + port), Town.id(MUNICIPALITY), 300, MUNICIPALITY);
         assertThat(statusOf(line, "Host: example.org", signedIn())).isEqualTo("401");
         assertThat(statusOf(line, "Host: 127.0.0.1:" + port, signedIn())).isEqualTo("200");
@@ -138,8 +140,26 @@ class GatewayProxyTest extends GatewayFixture {
                 .contains("HTTP/1.1 401 Unauthorized", "access-control-allow-origin: https://friend.example");
         assertThat(statusOf("GET /?from=mail HTTP/1.1", host, "Sec-Fetch-Site: cross-site"))
                 .isEqualTo("200");
+        assertThat(statusOf("GET /index.html HTTP/1.1", host, "Sec-Fetch-Site: cross-site"))
+                .isEqualTo("200");
         assertThat(statusOf("GET /v1/genesis HTTP/1.1", host, "Authorization: Basic YTpi"))
                 .isEqualTo("200");
+        headersCountInEverySpellingThatHttpAllows(host);
+    }
+
+    private void headersCountInEverySpellingThatHttpAllows(String host) throws IOException {
+        assertThat(statusOf("GET /v1/status HTTP/1.1", host, "authorization: bearer " + token))
+                .isEqualTo("200");
+        assertThat(statusOf("POST /v1/transactions HTTP/1.1", host, "Content-Type: Application/JSON"))
+                .as("its empty body is read")
+                .isEqualTo("400");
+        assertThat(ask(0, "GET /page.css HTTP/1.1", host, "Accept-Encoding: br, GZIP; q=0.5"))
+                .contains("content-encoding: gzip");
+        assertThat(ask(0, "GET /page.css HTTP/1.1", host, "Accept-Encoding: gzip; q=0.0, identity"))
+                .doesNotContain("content-encoding: gzip");
+        assertThat(statusOf("GET /v1/blocks?" + "limit=1&".repeat(64) + "from=x HTTP/1.1", host, signedIn()))
+                .as("no parameter is dropped")
+                .isEqualTo("400");
     }
 
     @Test

@@ -27,5 +27,7 @@ class GeneratedNamesTest {
                 .isTrue();
         assertThat(List.of(List.of("_type", "type"), List.of("url", "uRL"), List.of("setName", "name")))
                 .noneMatch(GeneratedNames::canBeFields);
+        assertThat(List.of("java", "equals", "toIndentedString"))
+                .noneMatch(name -> GeneratedNames.canBeFields(List.of(name)));
     }
 }
