@@ -332,7 +332,7 @@ class EntitlementTest {
                 town, shop, phone, bench.account("phone 1"), bench.account("phone 2"), bench.account("phone 3"));
         List<PaymentId> known = new ArrayList<>();
         int succeeded = 0;
-        int calls = RunLength.of(600, 3_000);
+        int calls = RunLength.of(250, 3_000);
         for (int i = 0; i < calls; i++) {
             AccountId sender = everybody.get(chance.nextInt(3)); // who may do most
             PaymentId some = known.isEmpty() ? new PaymentId(phone, 0) : known.get(chance.nextInt(known.size()));

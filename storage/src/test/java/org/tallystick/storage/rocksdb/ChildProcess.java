@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.testkit.RunLength;
 
 /** Processes of our own, for what cannot be tested within one. */
 final class ChildProcess {
@@ -22,6 +23,9 @@ final class ChildProcess {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED"));
+        if (RunLength.isFull()) {
+            command.add("-Dtallystick.runs=full");
+        }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName(), directory.toString()));
         ProcessBuilder child = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
         // Each of glibc's arenas keeps some freed memory. New threads fill them one by one, which would look like a

@@ -12,13 +12,15 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.testkit.RunLength;
 
 /**
  * The process in which {@link RocksDbResourcesTest} opens and closes stores; says what the process has after each
  * closing: files open in the directory, threads of RocksDB, and resident memory in KiB.
  */
 final class RepeatedOpener {
-    static final int ROUNDS = 60;
+    static final int WARM_UP = 10;
+    static final int ROUNDS = WARM_UP + RunLength.of(8, 50);
 
     private static final Path PROCESS = Path.of("/proc/self");
 

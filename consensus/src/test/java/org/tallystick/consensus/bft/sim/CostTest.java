@@ -12,7 +12,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCrypto;
@@ -61,17 +63,19 @@ class CostTest {
     }
 
     @Test
+    @LongRun
     void nothingIsDoneTwice() {
+        int heights = RunLength.of(70, 200);
         Counter counter = new Counter();
         SimCrypto crypto = new SimCrypto(SimCrypto.MOCK.signers(), counter);
         SimCluster.Shape shape = new SimCluster.Shape(NODES, 0, 0, List.of(), Parameters.DEFAULT, "bft");
         SimLatency network = new SimLatency(1_000_000, 1_000_000);
-        Scenario scenario = new Scenario(11, shape, network, 16, 16, 20_000_000, false, 200, 0, List.of());
+        Scenario scenario = new Scenario(11, shape, network, 16, 16, 20_000_000, false, heights, 0, List.of());
         SimRun.Result result = SimRun.play(scenario, crypto, SimRuns.nodes(), null, counter);
         assertThat(result.violations()).isEmpty();
 
         long transactions = result.transactions();
-        assertThat(transactions).isGreaterThan(20_000);
+        assertThat(transactions).isGreaterThan(100L * heights);
         assertThat(counter.transactions).as("signatures, one for each node").hasValue(NODES * transactions);
         double turns = NODES * result.height();
         assertThat(counter.votes.get() / turns)
