@@ -34,15 +34,17 @@
     <module>ledger-core/bom</module>
     <module>ledger-core/testkit</module>
     <module>consensus</module>
+    <module>consensus/simulations</module>
     <module>storage</module>
     <module>p2p</module>
     <module>storage/projection</module>
     <module>p2p/gateway</module>
+    <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
+    <module>examples</module>
     <module>ledger-core/node</module>
+    <module>examples/municipality</module>
     <module>ledger-core/spring-boot-starter</module>
     <module>benchmarks</module>
-    <module>examples</module>
-    <module>examples/municipality</module>
   </modules>
 
   <properties>
@@ -59,6 +61,8 @@
     <test.processes>1</test.processes>
     <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules that compute much keep it. -->
     <test.tuning>-XX:TieredStopAtLevel=1</test.tuning>
+    <!-- The tests of the module consensus that consensus/simulations runs instead, so that no module waits for them. -->
+    <test.simulations>**/sim/*Test.java,**/*SimulationTest.java,**/MutantsTest.java,**/OutageTest.java</test.simulations>
     <!-- Set by the profile "coverage". -->
     <coverage.agent />
     <test.flags>@{coverage.agent} -Xmx1g ${test.tuning} -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${test.jvm.args}</test.flags>
@@ -529,6 +533,10 @@
     <profile>
       <!-- Writes target/site/jacoco in each module: what the module's own tests of the first tier cover. -->
       <id>coverage</id>
+      <properties>
+        <!-- They run in the module whose classes they cover. -->
+        <test.simulations>none</test.simulations>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -593,6 +601,9 @@
           <name>!quick</name>
         </property>
       </activation>
+      <modules>
+        <module>ledger-core/gates.xml</module>
+      </modules>
       <build>
         <plugins>
           <plugin>
@@ -643,6 +654,7 @@
                 </goals>
                 <configuration>
                   <configLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle-main.xml</configLocation>
+                  <cacheFile>${project.build.directory}/checkstyle-main.cache</cacheFile>
                   <sourceDirectories>
                     <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
                   </sourceDirectories>
@@ -656,6 +668,7 @@
                 </goals>
                 <configuration>
                   <configLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle-test.xml</configLocation>
+                  <cacheFile>${project.build.directory}/checkstyle-test.cache</cacheFile>
                   <sourceDirectories>
                     <sourceDirectory>${project.build.testSourceDirectory}</sourceDirectory>
                   </sourceDirectories>

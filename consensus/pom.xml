@@ -14,8 +14,6 @@
   <description>The consensus engines, each a pure state machine.</description>
 
   <properties>
-    <test.processes>2</test.processes>
-    <test.tuning>-XX:+UseParallelGC</test.tuning>
     <module.name>org.tallystick.consensus</module.name>
   </properties>
 
@@ -39,6 +37,16 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludes>
+            <exclude>${test.simulations}</exclude>
+            <exclude>**/*$*</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- The engines as simulations know them, for the lab. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -16,6 +16,9 @@
   <properties>
     <test.tuning>-XX:+UseParallelGC</test.tuning>
     <test.processes>2</test.processes>
+    <!-- gates.xml makes these checks while this module is being compiled. -->
+    <spotless.check.skip>true</spotless.check.skip>
+    <checkstyle.skip>true</checkstyle.skip>
     <module.name>org.tallystick.core</module.name>
   </properties>
 

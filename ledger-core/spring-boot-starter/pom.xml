@@ -15,6 +15,7 @@
   <description>A node as a bean of Spring Boot 3.5 or 4, with listeners, lists, meters and health.</description>
 
   <properties>
+    <test.processes>2</test.processes>
     <module.name>org.tallystick.spring</module.name>
     <flyway.version>11.7.2</flyway.version>
     <!-- Spring's classes name annotations that it does not bring. -->
