@@ -7,19 +7,22 @@ import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Workers for requests that wait for other nodes. A hostile node decides how long that takes, so taking turns on one thread is
- * not enough: each organisation or network that has such a request under way gets a worker of its own. Only on the server's
- * thread.
+ * not enough: each organisation or network that has such a request under way gets workers of its own, one for each of its first
+ * clients. Only on the server's thread.
  */
 final class GroupWorkers {
-    /** Bounds threads and memory. Further groups of a tier share one worker. */
+    /** Bounds threads and memory. Further groups of a tier count as one. */
     private static final int MAX_GROUPS_A_TIER = 8;
 
-    private static final String FURTHER_GROUPS = "";
+    /** Further clients of a group share one worker. */
+    private static final int MAX_CLIENTS_A_GROUP = 3;
+
+    private static final String FURTHER = "";
 
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
     private final Executor threads;
-    private final Map<GatewayPayer.Tier, Map<String, FairWorker>> busy = new HashMap<>();
+    private final Map<GatewayPayer.Tier, Map<String, Map<String, FairWorker>>> busy = new HashMap<>();
 
     GroupWorkers(String name, NodeRuntime runtime, WorkBudgets budgets) {
         this.runtime = runtime;
@@ -29,11 +32,16 @@ final class GroupWorkers {
 
     /** The worker for a payer's next job, which must be queued at once. */
     FairWorker of(GatewayPayer payer) {
-        Map<String, FairWorker> ofTier = busy.computeIfAbsent(payer.tier(), unused -> new HashMap<>());
-        ofTier.values().removeIf(FairWorker::isIdle);
-        String group = payer.path().get(0);
-        boolean hasRoom = ofTier.containsKey(group) || ofTier.size() < MAX_GROUPS_A_TIER;
-        return ofTier.computeIfAbsent(
-                hasRoom ? group : FURTHER_GROUPS, unused -> new FairWorker(threads, runtime, budgets));
+        Map<String, Map<String, FairWorker>> ofTier = busy.computeIfAbsent(payer.tier(), unused -> new HashMap<>());
+        ofTier.values().forEach(workers -> workers.values().removeIf(FairWorker::isIdle));
+        ofTier.values().removeIf(Map::isEmpty);
+        String group = nameIn(ofTier, payer.path().get(0), MAX_GROUPS_A_TIER);
+        Map<String, FairWorker> ofGroup = ofTier.computeIfAbsent(group, unused -> new HashMap<>());
+        String client = nameIn(ofGroup, payer.path().get(payer.path().size() - 1), MAX_CLIENTS_A_GROUP);
+        return ofGroup.computeIfAbsent(client, unused -> new FairWorker(threads, runtime, budgets));
+    }
+
+    private static String nameIn(Map<String, ?> present, String name, int max) {
+        return present.containsKey(name) || present.size() < max ? name : FURTHER;
     }
 }

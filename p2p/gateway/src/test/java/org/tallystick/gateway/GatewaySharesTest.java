@@ -341,6 +341,9 @@ class GatewaySharesTest extends GatewayFixture {
 
             assertThat(status(from("127.7.0.1", streamOf(Town.key(99)).replace("/v1/streams/blocks", "/v1/me"))))
                     .isEqualTo("200");
+            assertThat(status(from("127.6.6.7", streamOf(Town.key(98)).replace("/v1/streams/blocks", "/v1/me"))))
+                    .as("in the same network")
+                    .isEqualTo("200");
             assertThat(outcome(get("/v1/me"))).isEqualTo("200");
             assertThat(stalled.getInputStream().available()).isZero();
         } finally {
