@@ -49,6 +49,7 @@ final class AttachmentSpeed implements Callable<Integer> {
         long began = System.nanoTime();
         for (int i = 0; i < count; i++) {
             all.add(files.put(
+                            "town",
                             Instant.EPOCH,
                             chunk -> {},
                             out -> AttachmentContent.write(

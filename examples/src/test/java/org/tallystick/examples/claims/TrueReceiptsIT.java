@@ -1,6 +1,7 @@
 package org.tallystick.examples.claims;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
@@ -50,8 +51,9 @@ class TrueReceiptsIT extends Holders {
     void aHolderWithoutItsVolumeGivesNoWordUntilTheLossIsDeclaredAndTheReceiptShowsIt() throws IOException {
         Hash first = claim(0);
         Hash second = claim(0);
-        Hash stays = claim(0);
         Path volume = home(ARCHIVE).resolve("attachments");
+        byte[] olderCount = Files.readAllBytes(volume.resolve("file-count"));
+        Hash stays = claim(0);
         Files.move(volume, directory.resolve("volume"));
         awaitHealth(ARCHIVE, "Mount it again");
         awaitMissing(erase(first), "archive");
@@ -60,6 +62,8 @@ class TrueReceiptsIT extends Holders {
         assertThat(file(ARCHIVE, first)).isEmpty();
 
         nodes[ARCHIVE].close();
+        Files.write(volume.resolve("file-count"), olderCount);
+        assertThatThrownBy(() -> open(ARCHIVE)).hasMessageContaining("older copy");
         unmount(ARCHIVE, "attachments");
         byte[] vault = Files.readAllBytes(home(ARCHIVE).resolve("vault"));
         StorageException refusal = catchThrowableOfType(StorageException.class, () -> open(ARCHIVE));

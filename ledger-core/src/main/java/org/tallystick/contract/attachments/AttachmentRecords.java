@@ -81,7 +81,8 @@ public abstract class AttachmentRecords extends RecordContract {
 
     /**
      * Orders all holders to erase; answers with the order's number. If the class has a call-off period, the order names
-     * attachments of that class only, and is {@linkplain OrderStatus#PENDING pending} until the period has passed.
+     * attachments of that class only, and is {@linkplain OrderStatus#PENDING pending} until the period has passed. An order of
+     * the governors may name attachments that a controller's order names too, so that no controller can make it revert.
      */
     public record Erase(@MaxItems(MAX_BATCH) List<Hash> commitments) implements Call<Long> {}
 
@@ -99,7 +100,7 @@ public abstract class AttachmentRecords extends RecordContract {
     /** Moves the end of a term, as when a benefit has ended. A term cannot be shortened to end within the call-off period. */
     public record KeepUntil(Hash commitment, Instant until) implements Call<Void> {}
 
-    /** Begins or ends a legal hold for a case. For the role {@code legal-hold} only; the reference must name no person. A new hold calls off a pending order. */
+    /** Begins or ends a legal hold for a case. For the role {@code legal-hold} only; the reference must name no person. A new hold calls off pending orders. */
     public record SetHold(
             Hash commitment, @Published @MaxBytes(64) String reference, boolean frozen) implements Call<Void> {}
 
@@ -204,7 +205,7 @@ public abstract class AttachmentRecords extends RecordContract {
         }
     }
 
-    /** An attachment in the register, with its legal holds, its newer version, the number of the order in force that erases it, and that of a pending one. */
+    /** An attachment in the register, with its legal holds, its newer version, the number of the order in force that erases it, and those of pending ones. */
     public record Registration(
             Hash commitment,
             DepositTerms terms,
@@ -213,27 +214,27 @@ public abstract class AttachmentRecords extends RecordContract {
             List<String> holds,
             Optional<Hash> replacedBy,
             Optional<Long> erasure,
-            Optional<Long> pendingOrder) {
+            List<Long> pendingOrders) {
         Registration keptUntil(Instant end) {
-            return new Registration(commitment, terms, since, end, holds, replacedBy, erasure, pendingOrder);
+            return new Registration(commitment, terms, since, end, holds, replacedBy, erasure, pendingOrders);
         }
 
         Registration withHolds(List<String> cases) {
-            return new Registration(commitment, terms, since, until, cases, replacedBy, erasure, pendingOrder);
+            return new Registration(commitment, terms, since, until, cases, replacedBy, erasure, pendingOrders);
         }
 
         Registration withNewer(Hash newer) {
-            return new Registration(commitment, terms, since, until, holds, Optional.of(newer), erasure, pendingOrder);
+            return new Registration(commitment, terms, since, until, holds, Optional.of(newer), erasure, pendingOrders);
         }
 
-        Registration withPendingOrder(Optional<Long> order) {
-            return new Registration(commitment, terms, since, until, holds, replacedBy, erasure, order);
+        Registration withPendingOrders(List<Long> orders) {
+            return new Registration(commitment, terms, since, until, holds, replacedBy, erasure, orders);
         }
 
         /** The first order that erased it stays. */
         Registration erasedBy(long order) {
             Optional<Long> first = erasure.or(() -> Optional.of(order));
-            return new Registration(commitment, terms, since, until, holds, replacedBy, first, Optional.empty());
+            return new Registration(commitment, terms, since, until, holds, replacedBy, first, List.of());
         }
     }
 
@@ -351,8 +352,8 @@ public abstract class AttachmentRecords extends RecordContract {
     /** The number of readings of a day, and the RFC 6962 root of their lines. */
     public record LogRoot(long readings, Hash root) {}
 
-    /** The numbers of entries, orders given, orders in force, and changes of holders so far. */
-    public record Totals(long entries, long orders, long turns, long revisions) {}
+    /** The numbers of entries, orders given, and orders in force so far. */
+    public record Totals(long entries, long orders, long turns) {}
 
     /**
      * What the register has of a node.
@@ -361,8 +362,10 @@ public abstract class AttachmentRecords extends RecordContract {
      * @param confirmed the last turn for which it has given its word; empty unless a class has named it
      * @param store of its last {@link CheckIn}
      * @param holdsFor of its last {@link CheckIn}
+     * @param revisions counts the changes that may have made it a holder of earlier entries
      */
-    public record Duties(Totals totals, Optional<Long> confirmed, StoreMark store, List<String> holdsFor) {}
+    public record Duties(
+            Totals totals, Optional<Long> confirmed, StoreMark store, List<String> holdsFor, long revisions) {}
 
     /** An order was given, and waits for the end of its call-off period. */
     @Label(in = "en", value = "Erasure order {order} can be called off until {dueAt}. Attachments: {count}.")
@@ -378,6 +381,11 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "en", value = "The term of {commitment} was shortened to {until}.")
     @Label(in = "nl", value = "De bewaartermijn van {commitment} is verkort tot {until}.")
     public record TermShortened(Hash commitment, Instant until) implements Event {}
+
+    /** Later attachments of a class will be kept for fewer days. */
+    @Label(in = "en", value = "New attachments of {dataClass.name} are now kept for only {days} days.")
+    @Label(in = "nl", value = "Nieuwe bijlagen van {dataClass.name} worden nog maar {days} dagen bewaard.")
+    public record ClassTermShortened(DataClass dataClass, int days) implements Event {}
 
     /** Orders of a class will wait less. */
     @Label(in = "en", value = "The call-off period of {dataClass.name} was shortened to {hours} hours.")

@@ -194,6 +194,9 @@ public final class AttachmentsContract extends AttachmentRecords {
                             .orElseThrow(() -> new ContractRevert(new NoCustody())),
                     Optional.empty()));
             holders().invite(context, node);
+            if (!old.equals(StoredClass.NONE) && !old.names(node)) {
+                holders().joins(context, node, call.dataClass());
+            }
         }
         String responsible = call.dataClass().organisation();
         require(
@@ -209,12 +212,14 @@ public final class AttachmentsContract extends AttachmentRecords {
             noOrderBefore = old.earliestErasure(context.timestamp());
             context.emit(new CallOffShortened(call.dataClass(), call.callOffHours()));
         }
+        if (call.days() < old.days()) {
+            context.emit(new ClassTermShortened(call.dataClass(), call.days()));
+        }
         classes.put(
                 context,
                 call.dataClass(),
                 new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants()));
         organisations.put(context, new Responsible(responsible), true);
-        totals().countRevision(context);
     }
 
     private void allow(AllowReading call, CallContext context) throws ContractRevert {
@@ -271,7 +276,7 @@ public final class AttachmentsContract extends AttachmentRecords {
                                 List.of(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.empty()));
+                                List.of()));
         subjects.put(context, new OfSubject(terms.subject(), commitment), true);
         numbered.put(context, totals().countEntry(context), commitment);
     }
@@ -310,8 +315,10 @@ public final class AttachmentsContract extends AttachmentRecords {
                 .toList();
         require(holds.size() <= MAX_HOLDS, new OutOfBounds(MAX_HOLDS));
         entries().put(context, old.withHolds(holds));
-        if (call.frozen() && old.pendingOrder().isPresent()) {
-            orders().cancel(context, old.pendingOrder().get());
+        if (call.frozen()) {
+            for (long order : old.pendingOrders()) {
+                orders().cancel(context, order);
+            }
         }
     }
 

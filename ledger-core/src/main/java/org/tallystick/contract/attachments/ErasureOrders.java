@@ -87,15 +87,20 @@ record ErasureOrders(
         return given.number();
     }
 
+    /** No order of a controller, pending or in force, stands in the governors' way. So an entry has two pending orders at most. */
     private Registration erasable(CallContext context, Hash commitment) throws ContractRevert {
-        Registration entry = entries.live(context, commitment);
+        Registration entry =
+                byGovernors(context) ? entries.known(context, commitment) : entries.live(context, commitment);
         AttachmentsContract.requireController(context, entry.terms().dataClass());
         if (!entry.holds().isEmpty()) {
             throw new ContractRevert(
                     new UnderLegalHold(commitment, entry.holds().get(0)));
         }
-        if (entry.pendingOrder().isPresent()) {
-            throw new ContractRevert(new AlreadyOrdered(entry.pendingOrder().get()));
+        for (long number : entry.pendingOrders()) {
+            if (!byGovernors(context)
+                    || orders.get(context, number).orElseThrow().cause() == ErasureCause.MAJORITY) {
+                throw new ContractRevert(new AlreadyOrdered(number));
+            }
         }
         return entry;
     }
@@ -116,7 +121,11 @@ record ErasureOrders(
     }
 
     private void postpone(CallContext context, Given given, List<Registration> named) throws ContractRevert {
-        named.forEach(entry -> entries.put(context, entry.withPendingOrder(Optional.of(given.number()))));
+        for (Registration entry : named) {
+            List<Long> waiting = new ArrayList<>(entry.pendingOrders());
+            waiting.add(given.number());
+            entries.put(context, entry.withPendingOrders(waiting));
+        }
         write(context, given, OrderStatus.PENDING, 0, named);
         pending.put(context, new PendingOrder(organisationOf(named), given.dueAt(), given.number()), true);
         context.emit(new ErasurePending(given.number(), given.dueAt(), named.size()));
@@ -159,7 +168,12 @@ record ErasureOrders(
     void cancel(CallContext context, long number) throws ContractRevert {
         ErasureOrder order = orders.get(context, number).orElseThrow();
         List<Registration> named = endWaiting(context, order);
-        named.forEach(entry -> entries.put(context, entry.withPendingOrder(Optional.empty())));
+        for (Registration entry : named) {
+            List<Long> waiting = entry.pendingOrders().stream()
+                    .filter(other -> other != number)
+                    .toList();
+            entries.put(context, entry.withPendingOrders(waiting));
+        }
         write(context, given(order), OrderStatus.CALLED_OFF, 0, named);
         context.emit(new ErasureCalledOff(number));
     }

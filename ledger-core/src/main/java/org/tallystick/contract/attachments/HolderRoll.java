@@ -48,8 +48,13 @@ record HolderRoll(
     record Consent(String organisation, Optional<Instant> until) {}
 
     /** A node that a class has named. */
-    record HolderStatus(long confirmed, StoreMark store, Optional<Instant> lastLoss, List<Consent> consents) {
-        static final HolderStatus INVITED = new HolderStatus(0, StoreMark.NONE, Optional.empty(), List.of());
+    record HolderStatus(
+            long confirmed, StoreMark store, Optional<Instant> lastLoss, List<Consent> consents, long revisions) {
+        static final HolderStatus INVITED = new HolderStatus(0, StoreMark.NONE, Optional.empty(), List.of(), 0);
+
+        HolderStatus revised() {
+            return new HolderStatus(confirmed, store, lastLoss, consents, revisions + 1);
+        }
 
         List<String> holdsFor() {
             return consents.stream()
@@ -80,6 +85,16 @@ record HolderRoll(
         nodes.update(context, AccountCodec.idOf(node), HolderStatus.INVITED, same -> same);
     }
 
+    /** A class that may have entries has come to name an invited node. Without its consent that gives it no work. */
+    void joins(CallContext context, PublicKey node, DataClass of) {
+        AccountId account = AccountCodec.idOf(node);
+        HolderStatus status = nodes.get(context, account).orElseThrow();
+        Optional<Consent> consent = status.consentFor(of.organisation());
+        if (consent.isPresent() && consent.get().until().isEmpty()) {
+            nodes.put(context, account, status.revised());
+        }
+    }
+
     StoredClass stored(StateReader state, DataClass of) throws ContractRevert {
         return classes.get(state, of).orElseThrow(() -> new ContractRevert(new UnknownClass(of)));
     }
@@ -105,7 +120,12 @@ record HolderRoll(
     Duties duties(StateReader state, AccountId node) {
         Optional<HolderStatus> found = nodes.get(state, node);
         HolderStatus status = found.orElse(HolderStatus.INVITED);
-        return new Duties(totals.get(state), found.map(HolderStatus::confirmed), status.store(), status.holdsFor());
+        return new Duties(
+                totals.get(state),
+                found.map(HolderStatus::confirmed),
+                status.store(),
+                status.holdsFor(),
+                status.revisions());
     }
 
     private HolderStatus sender(CallContext context) throws ContractRevert {
@@ -125,11 +145,12 @@ record HolderRoll(
             context.emit(new LossDeclared(context.sender()));
         }
         HolderStatus next = new HolderStatus(
-                old.confirmed(), call.store(), lastLoss, consents(old, call.holdsFor(), context.timestamp()));
-        nodes.put(context, context.sender(), next);
-        if (!next.holdsFor().equals(old.holdsFor())) {
-            totals.countRevision(context);
-        }
+                old.confirmed(),
+                call.store(),
+                lastLoss,
+                consents(old, call.holdsFor(), context.timestamp()),
+                old.revisions());
+        nodes.put(context, context.sender(), next.holdsFor().equals(old.holdsFor()) ? next : next.revised());
     }
 
     private static List<Consent> consents(HolderStatus old, List<String> holdsFor, Instant now) throws ContractRevert {
@@ -158,7 +179,7 @@ record HolderRoll(
             nodes.put(
                     context,
                     context.sender(),
-                    new HolderStatus(call.upTo(), old.store(), old.lastLoss(), old.consents()));
+                    new HolderStatus(call.upTo(), old.store(), old.lastLoss(), old.consents(), old.revisions()));
             words.put(
                     context,
                     new OfNode(context.sender(), call.upTo()),

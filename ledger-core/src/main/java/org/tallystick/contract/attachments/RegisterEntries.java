@@ -22,10 +22,13 @@ record RegisterEntries(StateMap<Hash, Registration> entries, StateMap<Deadline, 
         return entries.get(state, commitment);
     }
 
+    Registration known(StateReader state, Hash commitment) throws ContractRevert {
+        return find(state, commitment).orElseThrow(() -> new ContractRevert(new UnknownAttachment(commitment)));
+    }
+
     /** The entry of an attachment that no order in force names. */
     Registration live(StateReader state, Hash commitment) throws ContractRevert {
-        Registration entry =
-                find(state, commitment).orElseThrow(() -> new ContractRevert(new UnknownAttachment(commitment)));
+        Registration entry = known(state, commitment);
         if (entry.erasure().isPresent()) {
             throw new ContractRevert(new AlreadyErased(entry.erasure().get()));
         }

@@ -8,32 +8,27 @@ import org.tallystick.contract.attachments.AttachmentRecords.Totals;
 /** The counters of the register. */
 record RegisterTotals(StateValue<Totals> value) {
     Totals get(StateReader state) {
-        return value.get(state).orElse(new Totals(0, 0, 0, 0));
+        return value.get(state).orElse(new Totals(0, 0, 0));
     }
 
     /** Returns the new entry's number, counted from 0. */
     long countEntry(CallContext context) {
         Totals old = get(context);
-        value.set(context, new Totals(old.entries() + 1, old.orders(), old.turns(), old.revisions()));
+        value.set(context, new Totals(old.entries() + 1, old.orders(), old.turns()));
         return old.entries();
     }
 
     /** Returns the new order's number, counted from 1. */
     long countOrder(CallContext context) {
         Totals old = get(context);
-        value.set(context, new Totals(old.entries(), old.orders() + 1, old.turns(), old.revisions()));
+        value.set(context, new Totals(old.entries(), old.orders() + 1, old.turns()));
         return old.orders() + 1;
     }
 
     /** Returns the new turn, counted from 1. */
     long countTurn(CallContext context) {
         Totals old = get(context);
-        value.set(context, new Totals(old.entries(), old.orders(), old.turns() + 1, old.revisions()));
+        value.set(context, new Totals(old.entries(), old.orders(), old.turns() + 1));
         return old.turns() + 1;
-    }
-
-    void countRevision(CallContext context) {
-        Totals old = get(context);
-        value.set(context, new Totals(old.entries(), old.orders(), old.turns(), old.revisions() + 1));
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.model.PublicKey;
 
 /**
  * A retention class as its controller has set it.
@@ -19,6 +20,12 @@ record StoredClass(int days, int callOffHours, Instant noOrderBefore, List<Custo
     Instant earliestErasure(Instant now) {
         Instant endOfPeriod = now.plus(Duration.ofHours(callOffHours));
         return endOfPeriod.isBefore(noOrderBefore) ? noOrderBefore : endOfPeriod;
+    }
+
+    /** Whether the class names a node at present. */
+    boolean names(PublicKey node) {
+        return nodes.stream()
+                .anyMatch(named -> named.node().equals(node) && named.until().isEmpty());
     }
 
     StoredClass withGrants(List<ReadGrant> next) {

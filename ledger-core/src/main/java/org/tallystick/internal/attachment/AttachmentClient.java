@@ -3,6 +3,7 @@ package org.tallystick.internal.attachment;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -23,8 +24,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
-/** Reads and copies attachments from other holders. Thread-safe. */
-record AttachmentClient(HolderState node) {
+/**
+ * Reads and copies attachments from other holders. Thread-safe.
+ *
+ * @param isPatient false for work that others wait behind; it asks no holder that {@linkplain SlowHolders counts as slow}
+ */
+record AttachmentClient(HolderState node, boolean isPatient) {
     static final int OFFER = 1;
     static final int COPY = 2;
     static final int READ = 3;
@@ -33,20 +38,44 @@ record AttachmentClient(HolderState node) {
 
     private static final int MAX_RETRIES = 20;
 
+    /** The holder has not been asked, so this says nothing about its copy. */
+    static final class TooSlow extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooSlow() {
+            super("it has answered too slowly, and is not asked for some seconds");
+        }
+    }
+
+    /** A patient client. */
+    AttachmentClient(HolderState node) {
+        this(node, true);
+    }
+
+    /** Fails with an {@link IOException}. */
+    CompletableFuture<Bytes> ask(PublicKey holder, CanonicalWriter request) {
+        if (!isPatient && node.slowHolders.now().contains(holder)) {
+            return CompletableFuture.failedFuture(new TooSlow());
+        }
+        long sentAt = node.runtime.nanoTime();
+        return node.channel
+                .ask(new NodeId(holder), request, PATIENCE)
+                .whenComplete((answer, fault) -> node.slowHolders.waitedFor(holder, sentAt));
+    }
+
     /** The chunks of a holder. Once it has answered, a chunk that is lost is asked for again, so a transfer outlives a connection. */
     ChunkSource source(PublicKey holder, int kind, Hash commitment, Bytes ticket) {
         AtomicInteger retries = new AtomicInteger(-1);
         return AttachmentContent.cached(index -> {
             while (true) {
                 try {
-                    CanonicalReader in = CanonicalReader.of(node.await(node.channel.ask(
-                            new NodeId(holder),
+                    CanonicalReader in = CanonicalReader.of(node.await(ask(
+                            holder,
                             new CanonicalWriter(256)
                                     .u8(kind)
                                     .hash(commitment)
                                     .i32(index)
-                                    .raw(ticket),
-                            PATIENCE)));
+                                    .raw(ticket))));
                     retries.compareAndSet(-1, MAX_RETRIES);
                     return new Chunk(
                             in.u32("size", 2 * LedgerAttachments.MAX_BYTES),
@@ -54,7 +83,7 @@ record AttachmentClient(HolderState node) {
                 } catch (MalformedException e) {
                     throw new IOException(e.getMessage(), e);
                 } catch (IOException e) {
-                    if (e instanceof SealedChannel.Denied || retries.get() <= 0) {
+                    if (e instanceof SealedChannel.Denied || e instanceof TooSlow || retries.get() <= 0) {
                         throw e;
                     }
                     retries.decrementAndGet();
@@ -65,8 +94,9 @@ record AttachmentClient(HolderState node) {
         });
     }
 
-    /** Stores a holder's attachment here, unless it is here or has been erased. */
-    void copy(PublicKey holder, Hash commitment, Instant validUntil, IntConsumer pacer) throws IOException {
+    /** Stores a holder's attachment here in an organisation's share, unless it is here or has been erased. */
+    void copy(PublicKey holder, Hash commitment, String payer, Instant validUntil, IntConsumer pacer)
+            throws IOException {
         if (!node.arriving.add(commitment)) {
             throw new IOException("it is being copied already");
         }
@@ -81,7 +111,7 @@ record AttachmentClient(HolderState node) {
                     }
                     return source.read(index);
                 });
-                node.files.put(validUntil, pacer, out -> content.copy(watched, out));
+                node.files.put(payer, validUntil, pacer, out -> content.copy(watched, out));
             }
         } finally {
             node.arriving.remove(commitment);

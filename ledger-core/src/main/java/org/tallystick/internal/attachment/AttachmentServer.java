@@ -148,7 +148,8 @@ final class AttachmentServer {
             }
         }
         node.files.source(commitment);
-        node.store.logReading(entry, ticket.reader(), ticket.purpose());
+        String asker = node.organisationOf(from.key(), node.members()).orElse("");
+        node.store.logReading(entry, ticket.reader(), ticket.purpose(), asker);
     }
 
     private Bytes readings(NodeId from, CanonicalReader in) throws IOException, MalformedException {

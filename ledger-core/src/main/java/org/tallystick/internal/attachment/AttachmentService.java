@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +15,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +30,7 @@ import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.EntriesAbout;
@@ -50,6 +48,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.proof.Disclosure;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.runtime.SystemRuntime;
@@ -60,18 +59,16 @@ import org.tallystick.spi.storage.StorageException;
 /** The attachments of a node, with their threads. */
 public final class AttachmentService implements LedgerAttachments {
     private static final Logger LOG = LoggerFactory.getLogger(AttachmentService.class);
-    private static final int MAX_WAITING_DEPOSITS = 20_000;
-    private static final int DEPOSIT_THREADS = 4;
 
     private final AttachmentStore store;
     private final KeyVault vault;
     private final PrivateKey key;
     private final HolderOptions options;
-    private final RoundRobinQueue<AccountId, Runnable> deposits = new RoundRobinQueue<>(MAX_WAITING_DEPOSITS);
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
     // Set by start, before the node shows this service to any other thread.
     private HolderState node;
     private Depositor depositor;
+    private DepositQueues deposits;
     private AttachmentServer server;
     private HolderDuties duties;
     private Replicator replicator;
@@ -83,7 +80,7 @@ public final class AttachmentService implements LedgerAttachments {
     }
 
     private interface Round {
-        void run() throws IOException, InterruptedException;
+        void run() throws IOException;
     }
 
     public AttachmentService(AttachmentStore store, KeyVault vault, PrivateKey nodeKey, HolderOptions options) {
@@ -103,6 +100,7 @@ public final class AttachmentService implements LedgerAttachments {
         auditor = new CustodyAuditor(node, options.auditInterval());
         duties = new HolderDuties(node, options, replicator, auditor);
         depositor = new Depositor(node, options.holdsFor());
+        deposits = new DepositQueues(() -> runtime.serial("deposit"));
         server = new AttachmentServer(node, depositor);
         callbacks = runtime.callbacks("callbacks");
         repeat("erase", 200, () -> {
@@ -116,9 +114,6 @@ public final class AttachmentService implements LedgerAttachments {
             replicator.dispatch();
             auditor.dispatch();
         });
-        for (int i = 0; i < DEPOSIT_THREADS; i++) {
-            repeat("deposit", 0, () -> deposits.poll(Duration.ofMillis(200)).ifPresent(Runnable::run));
-        }
         watch(0);
     }
 
@@ -133,7 +128,14 @@ public final class AttachmentService implements LedgerAttachments {
                         .store()
                 : StoreMark.NONE;
         try {
-            return HolderStore.open(store, vault, owner, recorded, options.declaredLosses(), ledger::now);
+            return HolderStore.open(
+                    store,
+                    vault,
+                    new NoteBesideBlocks((AttachmentLink) ledger),
+                    owner,
+                    recorded,
+                    options.declaredLosses(),
+                    ledger::now);
         } catch (StoreLoss loss) {
             throw new StorageException(
                     StorageException.Kind.LOST, "the attachments cannot be opened: " + loss.advice(), loss);
@@ -167,7 +169,7 @@ public final class AttachmentService implements LedgerAttachments {
                     node.pause(problems.containsKey(name) ? 1_000 : pauseMillis);
                     round.run();
                     problems.remove(name);
-                } catch (IOException | InterruptedException | RuntimeException | Error e) {
+                } catch (IOException | RuntimeException | Error e) {
                     if (node.closing.getCount() > 0 && problems.put(name, problem(name, e)) == null) {
                         LOG.warn("the task {} of the attachments failed, and is tried again each second", name, e);
                     }
@@ -211,10 +213,10 @@ public final class AttachmentService implements LedgerAttachments {
                 answering.execute(() -> done.completeExceptionally(e));
             }
         };
-        if (!deposits.offer(sender, task)) {
+        String responsible =
+                attachment.draft().flatMap(Attachment.Undeposited::organisation).orElse("");
+        if (!deposits.offer(responsible, sender, task)) {
             done.completeExceptionally(new LedgerBusyException("too many attachments of this account wait"));
-        } else if (node.closing.getCount() == 0) {
-            failWaitingDeposits();
         }
         return done;
     }
@@ -267,16 +269,24 @@ public final class AttachmentService implements LedgerAttachments {
             List<String> failures = new ArrayList<>();
             try {
                 if (here) {
-                    node.store.logReading(entry, reader, purpose);
+                    node.store.logReading(
+                            entry, reader, purpose, entry.terms().dataClass().organisation());
                     return Opened.of(entry, node.files.source(commitment), guard(right, head, true));
                 }
             } catch (IOException e) {
                 failures.add(e.getMessage());
             }
-            AttachmentClient client = new AttachmentClient(node);
-            List<Custodian> others = new ArrayList<>(node.rules(entry).holders());
+            ClassRules rules = node.rules(entry);
+            if (keys.length == 0 && !rules.isHeldBy(key.publicKey())) { // only a dishonest holder would answer
+                throw new LedgerBusyException("a node that is no holder needs the reader's keys");
+            }
+            // A gateway reads without keys, on a thread that other readers wait for.
+            AttachmentClient client = new AttachmentClient(node, keys.length > 0);
+            List<Custodian> others = new ArrayList<>(rules.holders());
             others.removeIf(node::isSelf);
             Collections.rotate(others, node.runtime.random().nextInt()); // a second attempt need not meet the same liar
+            Set<PublicKey> slow = node.slowHolders.now();
+            others.sort(Comparator.comparing(holder -> slow.contains(holder.node())));
             for (Custodian holder : others) {
                 try {
                     return Opened.of(
@@ -314,56 +324,7 @@ public final class AttachmentService implements LedgerAttachments {
 
     @Override
     public List<Holding> about(AccountId subject, Optional<Hash> after) {
-        return checked(() -> {
-            List<Holding> all = new ArrayList<>();
-            for (List<Registration> ofClass : node.ask(new EntriesAbout(subject, after)).stream()
-                    .collect(Collectors.groupingBy(one -> one.terms().dataClass()))
-                    .values()) {
-                all.addAll(holdings(ofClass));
-            }
-            all.sort(Comparator.comparing(one -> one.entry().commitment()));
-            return all;
-        });
-    }
-
-    private List<Holding> holdings(List<Registration> ofClass) throws IOException {
-        List<Custodian> holders = node.rules(ofClass.get(0)).holders();
-        Set<Hash> wanted = ofClass.stream().map(Registration::commitment).collect(Collectors.toSet());
-        CanonicalWriter request =
-                new CanonicalWriter(256).u8(AttachmentClient.READINGS).u8(wanted.size());
-        wanted.forEach(request::hash);
-        Map<Custodian, Future<Bytes>> logs = new LinkedHashMap<>();
-        for (Custodian holder : holders) {
-            logs.put(
-                    holder,
-                    node.isSelf(holder)
-                            ? CompletableFuture.completedFuture(node.log.about(wanted))
-                            : node.channel
-                                    .ask(new NodeId(holder.node()), request, AttachmentClient.PATIENCE)
-                                    .exceptionally(fault -> null));
-        }
-        List<Reading> readings = new ArrayList<>();
-        List<Custodian> unanswered = new ArrayList<>();
-        for (Custodian holder : holders) {
-            Bytes lines = node.await(logs.get(holder));
-            Stream.ofNullable(lines)
-                    .flatMap(ReadingLog::split)
-                    .flatMap(ReadingLog::parse)
-                    .forEach(readings::add);
-            if (lines == null || !ofClass.stream().allMatch(entry -> ReadingLog.isWhole(lines, entry.since()))) {
-                unanswered.add(holder);
-            }
-        }
-        readings.sort(Comparator.comparing(Reading::at));
-        return ofClass.stream()
-                .map(entry -> new Holding(
-                        entry,
-                        holders,
-                        readings.stream()
-                                .filter(one -> one.commitment().equals(entry.commitment()))
-                                .toList(),
-                        List.copyOf(unanswered)))
-                .toList();
+        return checked(() -> new SubjectAccess(node).holdings(node.ask(new EntriesAbout(subject, after))));
     }
 
     @Override
@@ -401,7 +362,7 @@ public final class AttachmentService implements LedgerAttachments {
         if (auditor == null) {
             return List.of();
         }
-        return Stream.of(problems.values(), replicator.warnings(), auditor.findings.warnings())
+        return Stream.of(problems.values(), node.files.warnings(), replicator.warnings(), auditor.findings.warnings())
                 .flatMap(Collection::stream)
                 .distinct()
                 .toList();
@@ -429,18 +390,11 @@ public final class AttachmentService implements LedgerAttachments {
     public void close() {
         node.closing.countDown();
         node.channel.close();
+        deposits.close();
         CompletableFuture<Void> idle =
                 CompletableFuture.allOf(server.idle(), replicator.missing.idle(), auditor.unaudited.idle());
         node.runtime.schedule(SystemRuntime.DRAIN, () -> idle.complete(null));
         idle.exceptionally(closed -> null).join(); // no file may be written after this
         node.runtime.close();
-        failWaitingDeposits();
-    }
-
-    /** Once the node closes, each task fails at once. */
-    private void failWaitingDeposits() {
-        Stream.generate(deposits::poll)
-                .takeWhile(Optional::isPresent)
-                .forEach(task -> task.get().run());
     }
 }

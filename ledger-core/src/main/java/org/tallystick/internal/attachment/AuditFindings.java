@@ -22,6 +22,10 @@ final class AuditFindings {
         }
     }
 
+    synchronized boolean has(Hash commitment, String holder) {
+        return lacking.getOrDefault(commitment, List.of()).contains(holder);
+    }
+
     synchronized void clear() {
         lacking.clear();
         byHolder.clear();

@@ -18,13 +18,17 @@ import org.tallystick.model.Hash;
 
 /**
  * Audits custody on a schedule: reads this node's own copy of each attachment in full, and compares a random chunk with each other
- * holder's. A damaged copy here goes to the {@link Replicator}; a holder that fails twice is reported until it passes. Thread-safe.
+ * holder's. A damaged copy here goes to the {@link Replicator}; a holder that fails twice is reported until it passes. A slow
+ * holder is asked later, so that it cannot hold up the audit of the other copies. Thread-safe.
  */
 final class CustodyAuditor {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
     /** A node that restarts more often than its interval must still audit. */
     private static final Duration FIRST_AUDIT = Duration.ofMinutes(10);
+
+    /** Six pauses take about a minute. A holder that is slow for longer fails, or slowness would evade the audit. */
+    private static final int MAX_POSTPONEMENTS = 6;
 
     final PayerBacklog unaudited;
     final AuditFindings findings = new AuditFindings();
@@ -72,6 +76,7 @@ final class CustodyAuditor {
         IntConsumer pacer = pacers.computeIfAbsent(job.payer(), unused -> node.pacer());
         Optional<HolderState.Duty> duty = node.duty(commitment);
         List<String> lacking = new ArrayList<>();
+        boolean askedAll = true;
         if (duty.isPresent()
                 && (job.failures() == 0 ? node.files.verify(commitment, pacer) : node.files.hasSound(commitment))) {
             ChunkSource own = node.files.source(commitment);
@@ -79,8 +84,15 @@ final class CustodyAuditor {
             int index = node.runtime.random().nextInt(chunks);
             byte[] expected = own.read(index).bytes();
             for (Custodian holder : duty.get().rules().present()) {
-                if (!node.isSelf(holder) && !shows(holder, commitment, index, expected)) {
-                    lacking.add(holder.organisation());
+                try {
+                    if (!node.isSelf(holder) && !shows(holder, commitment, index, expected)) {
+                        lacking.add(holder.organisation());
+                    }
+                } catch (AttachmentClient.TooSlow e) {
+                    askedAll = false;
+                    if (job.failures() >= MAX_POSTPONEMENTS || findings.has(commitment, holder.organisation())) {
+                        lacking.add(holder.organisation());
+                    }
                 }
             }
         }
@@ -91,14 +103,17 @@ final class CustodyAuditor {
         if (!lacking.isEmpty()) {
             node.pause(10);
         }
-        return lacking.isEmpty();
+        return askedAll && lacking.isEmpty();
     }
 
-    private boolean shows(Custodian holder, Hash commitment, int index, byte[] expected) {
+    private boolean shows(Custodian holder, Hash commitment, int index, byte[] expected)
+            throws AttachmentClient.TooSlow {
         try {
-            ChunkSource theirs =
-                    new AttachmentClient(node).source(holder.node(), AttachmentClient.COPY, commitment, Bytes.EMPTY);
+            ChunkSource theirs = new AttachmentClient(node, false)
+                    .source(holder.node(), AttachmentClient.COPY, commitment, Bytes.EMPTY);
             return Arrays.equals(theirs.read(index).bytes(), expected);
+        } catch (AttachmentClient.TooSlow e) {
+            throw e;
         } catch (IOException e) {
             return false;
         }

@@ -66,11 +66,9 @@ final class Depositor {
 
     Deposit deposit(AccountId sender, Attachment.Undeposited draft) throws IOException, MalformedException {
         Class<?> type = draft.value().getClass();
+        String own = node.ownOrganisation().orElse("");
         DataClass of = new DataClass(
-                draft.organisation().isPresent()
-                        ? draft.organisation().get()
-                        : node.organisationOf(node.key.publicKey(), node.members())
-                                .orElse(""),
+                draft.organisation().isPresent() ? draft.organisation().get() : own,
                 type.getAnnotation(Personal.class).value());
         ClassRules rules = awaitConsent(of, now -> now.isHeldBy(node.key.publicKey()) && hasEnoughHolders(now, of));
         if (!rules.isHeldBy(node.key.publicKey())) {
@@ -93,7 +91,7 @@ final class Depositor {
         Deposit bare = new Deposit(
                 terms,
                 node.files
-                        .put(terms.validUntil(), pacer, out -> AttachmentContent.write(terms.hash(), parts, out))
+                        .put(own, terms.validUntil(), pacer, out -> AttachmentContent.write(terms.hash(), parts, out))
                         .root(),
                 List.of());
         node.unnamed.put(bare.commitment(), payer);
@@ -202,7 +200,10 @@ final class Depositor {
             throw new IOException("one of the two nodes is no holder of this class, or their clocks differ");
         }
         List<?> payer = requireQuota(from, terms.depositor());
-        new AttachmentClient(node).copy(from.key(), offer.deposit().commitment(), terms.validUntil(), ofPeer);
+        // The offering node pays, or one holder of a class could use up the share of the class's organisation.
+        String offerer = node.organisationOf(from.key(), node.members())
+                .orElseThrow(() -> new IOException("your node is no member"));
+        new AttachmentClient(node).copy(from.key(), offer.deposit().commitment(), offerer, terms.validUntil(), ofPeer);
         node.unnamed.putIfAbsent(offer.deposit().commitment(), payer);
         if (node.ask(new EntryOf(offer.deposit().commitment())).isPresent()) {
             node.unnamed.remove(offer.deposit().commitment());

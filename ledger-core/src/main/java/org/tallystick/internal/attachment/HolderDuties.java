@@ -44,6 +44,24 @@ final class HolderDuties {
     private static final Logger LOG = LoggerFactory.getLogger(HolderDuties.class);
     private static final Duration PRESENCE_INTERVAL = Duration.ofSeconds(1);
 
+    /** A word covers all earlier orders, so a limit only delays it. */
+    private static final int WORDS_AT_ONCE = 500;
+
+    private static final Duration WORD_INTERVAL = Duration.ofMinutes(2);
+
+    /** An organisation's own nodes put its orders into force without a limit; other holders only stand in for them. */
+    private static final int FOREIGN_EXPIRIES_AT_ONCE = 20;
+
+    private static final Duration FOREIGN_EXPIRY_INTERVAL = Duration.ofMinutes(30);
+
+    /** On a quiet ledger the node causes a block to learn that a deposit has lapsed. */
+    private static final int TIME_BLOCKS_AT_ONCE = 10;
+
+    private static final Duration TIME_BLOCK_INTERVAL = Duration.ofMinutes(10);
+
+    /** A controller can revise its holders without end, so passes for that rest this many times as long as they have read. */
+    private static final int REST_FACTOR = 9;
+
     /** How far the node has come in one history of the ledger. Orders are counted by turn. */
     private static final class Cursors {
         final ChainAnchor anchor;
@@ -54,6 +72,7 @@ final class HolderDuties {
         long again = Long.MAX_VALUE; // where a further pass over the entries stands
         boolean auditing; // whether that pass is an audit
         long revisions;
+        long rereadNanos; // that pass has taken so far
         long anchored;
 
         Cursors(ChainAnchor anchor) {
@@ -99,10 +118,14 @@ final class HolderDuties {
     private final AccountClient self;
     private final LedgerView view = new LedgerView();
     private final CheckInSchedule checkIns;
-    private volatile Duties duties = new Duties(new Totals(0, 0, 0, 0), Optional.empty(), StoreMark.NONE, List.of());
+    private final CallAllowance words;
+    private final CallAllowance timeBlocks;
+    private final Map<String, CallAllowance> foreignExpiries = new HashMap<>(); // on the thread that keeps time
+    private volatile Duties duties = new Duties(new Totals(0, 0, 0), Optional.empty(), StoreMark.NONE, List.of(), 0);
     private volatile Cursors cursors;
     private long presentAt; // in nanoseconds; on the thread that erases, as what follows
-    private long consentRevision = -1;
+    private long consentAt;
+    private long rereadAt;
     private List<String> holdsFor = List.of();
 
     HolderDuties(HolderState node, HolderOptions options, Replicator replicator, CustodyAuditor auditor) {
@@ -113,7 +136,11 @@ final class HolderDuties {
         this.self = node.ledger.account(node.key);
         this.checkIns = new CheckInSchedule(node.store, view, node.runtime::nanoTime);
         this.cursors = new Cursors(new ChainAnchor(view));
+        this.words = new CallAllowance(WORDS_AT_ONCE, WORD_INTERVAL, node.runtime::nanoTime);
+        this.timeBlocks = new CallAllowance(TIME_BLOCKS_AT_ONCE, TIME_BLOCK_INTERVAL, node.runtime::nanoTime);
         this.presentAt = node.runtime.nanoTime();
+        this.consentAt = presentAt;
+        this.rereadAt = presentAt;
     }
 
     long openOrders() {
@@ -165,7 +192,6 @@ final class HolderDuties {
                 "the ledger no longer has a block that the attachments relied on; all orders and entries are read again");
         node.absences.incrementAndGet();
         cursors = new Cursors(new ChainAnchor(view));
-        consentRevision = -1;
         node.markAllUnnamed();
         replicator.missing.clear();
         auditor.unaudited.clear();
@@ -173,11 +199,13 @@ final class HolderDuties {
     }
 
     private void checkIn(long absences) throws IOException {
-        if (consentRevision != duties.totals().revisions() || node.caughtUp != absences) {
+        if (node.runtime.nanoTime() - consentAt >= PRESENCE_INTERVAL.toNanos() || node.caughtUp != absences) {
             Set<String> names = new TreeSet<>(options.holdsFor());
-            node.organisationOf(node.key.publicKey(), node.members()).ifPresent(names::add);
+            node.ownOrganisation().ifPresent(names::add);
             holdsFor = List.copyOf(names);
-            consentRevision = duties.totals().revisions();
+            node.files.shareAmong(
+                    names.contains(AttachmentsContract.EVERY_ORGANISATION) ? node.organisations() : names);
+            consentAt = node.runtime.nanoTime();
         }
         if (node.caughtUp != absences || !holdsFor.equals(duties.holdsFor())) {
             checkIns.now(holdsFor); // once a new transaction is final here, so is every order before it
@@ -208,17 +236,28 @@ final class HolderDuties {
         return upTo >= last;
     }
 
-    /** Finds what has been named, and what this node lacks; from the beginning when holders have changed, and for an audit. */
+    /** Finds what has been named, and what this node lacks; from the beginning when it has gained a class, and for an audit. */
     private void readEntries() throws IOException {
         Cursors at = cursors;
         if (at.again >= at.entries) { // a pass ends before the next begins
             at.auditing = at.entries > 0 && auditor.beginsAudit();
-            boolean revised = at.entries > 0 && at.revisions != duties.totals().revisions();
-            at.again = revised || at.auditing ? 0 : Long.MAX_VALUE;
-            at.revisions = duties.totals().revisions();
+            boolean hasRested = node.runtime.nanoTime() - rereadAt >= REST_FACTOR * at.rereadNanos;
+            at.again = Long.MAX_VALUE;
+            if (at.entries == 0) {
+                at.revisions = duties.revisions();
+            } else if (at.auditing || (hasRested && at.revisions != duties.revisions())) {
+                at.revisions = duties.revisions();
+                at.again = 0;
+                at.rereadNanos = 0;
+            }
         }
         at.entries = readEntries(at.entries, false);
-        at.again = readEntries(at.again, at.auditing);
+        if (at.again < at.entries) {
+            long began = node.runtime.nanoTime();
+            at.again = readEntries(at.again, at.auditing);
+            rereadAt = node.runtime.nanoTime();
+            at.rereadNanos += rereadAt - began;
+        }
     }
 
     private long readEntries(long from, boolean auditing) throws IOException {
@@ -269,7 +308,7 @@ final class HolderDuties {
         }
         node.files.erase(unwanted);
         unwanted.forEach(node.unnamed::remove);
-        if (needsBlock) {
+        if (needsBlock && timeBlocks.tryTake()) {
             call(new Confirm(0));
             node.pause(1_000);
         }
@@ -305,9 +344,22 @@ final class HolderDuties {
         }
         if (named && at.anchor.holds()) {
             node.files.requirePresent();
+            if (!words.tryTake()) {
+                return;
+            }
             call(new Confirm(upTo));
         }
         at.looked = upTo;
+    }
+
+    private boolean mayExpire(String organisation) throws IOException {
+        return node.ownOrganisation().equals(Optional.of(organisation))
+                || foreignExpiries
+                        .computeIfAbsent(
+                                organisation,
+                                unused -> new CallAllowance(
+                                        FOREIGN_EXPIRIES_AT_ONCE, FOREIGN_EXPIRY_INTERVAL, node.runtime::nanoTime))
+                        .tryTake();
     }
 
     /** Orders what is due, and anchors the logs of past days. */
@@ -318,7 +370,9 @@ final class HolderDuties {
         Cursors at = cursors;
         List<String> due = node.ask(new DueFor(self.id(), node.ledger.now()));
         for (String organisation : due) {
-            call(new Expire(organisation));
+            if (mayExpire(organisation)) {
+                call(new Expire(organisation));
+            }
         }
         node.pause(due.isEmpty() ? 0 : 1_000);
         for (Optional<Long> day = node.log.pastDayAfter(at.anchored);

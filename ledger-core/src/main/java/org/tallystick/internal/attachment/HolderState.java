@@ -33,6 +33,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /** What the parts of the attachment service share: the node, the files, and whether they may be served. Thread-safe. */
@@ -46,6 +47,7 @@ final class HolderState {
     final SealedFiles files;
     final ReadingLog log;
     final SealedChannel channel;
+    final SlowHolders slowHolders;
     final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
     /** Attachments that no final call has named, with the account or node whose quota they use. */
     final Map<Hash, List<?>> unnamed = new ConcurrentHashMap<>();
@@ -71,6 +73,7 @@ final class HolderState {
         this.files = store.files();
         this.log = store.log();
         this.channel = new SealedChannel((AttachmentLink) ledger, runtime, ledger.chainId());
+        this.slowHolders = new SlowHolders(runtime::nanoTime);
         this.seenAt = runtime.nanoTime();
         markAllUnnamed();
     }
@@ -193,6 +196,22 @@ final class HolderState {
     Optional<String> organisationOf(PublicKey node, Optional<Directory> members) {
         return AttachmentsContract.organisationOf(
                 new NodeId(node), members, ledger.config().validators());
+    }
+
+    Optional<String> ownOrganisation() throws IOException {
+        return organisationOf(key.publicKey(), members());
+    }
+
+    /** The names of all organisations that can have a class. */
+    List<String> organisations() throws IOException {
+        Optional<Directory> members = members();
+        return members.isPresent()
+                ? members.get().organisations().stream()
+                        .map(Directory.Organisation::name)
+                        .toList()
+                : ledger.config().validators().validators().stream()
+                        .map(Validator::name)
+                        .toList();
     }
 
     boolean isSelf(Custodian holder) {

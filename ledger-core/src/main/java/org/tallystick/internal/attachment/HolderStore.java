@@ -17,7 +17,7 @@ import org.tallystick.spi.storage.KeyVault;
 /**
  * A node's files, keys and log, once they are known to be the ones that it last used. Three parts witness one another: the vault's
  * root key names the index of the keys, the index has the store's label, and the ledger has the last label that the node has
- * signed. Nothing is written while they disagree, unless the operator has declared the loss. For one thread at a time.
+ * signed. A {@link StoreWitness} covers what has happened since. Nothing is written while they disagree, unless the operator has declared the loss. For one thread at a time.
  */
 record HolderStore(SealedFiles files, ReadingLog log, Hash owner, Set<String> declaredLosses) {
     /** The register, as far as a store deals with it. */
@@ -39,13 +39,15 @@ record HolderStore(SealedFiles files, ReadingLog log, Hash owner, Set<String> de
     static HolderStore open(
             AttachmentStore store,
             KeyVault vault,
+            StoreWitness.Note note,
             Hash owner,
             StoreMark recorded,
             Set<String> declaredLosses,
             Supplier<Instant> clock)
             throws IOException {
         Map<String, Long> found = store.open();
-        ReadingLog log = new ReadingLog(store, found, clock);
+        StoreWitness witness = new StoreWitness(store, found, note);
+        ReadingLog log = new ReadingLog(store, found, witness, ReadingLog.MAX_LINES_A_DAY, clock);
         KeyRing ring;
         try {
             ring = new KeyRing(store, vault, found);
@@ -63,12 +65,17 @@ record HolderStore(SealedFiles files, ReadingLog log, Hash owner, Set<String> de
             StoreLoss.of(recorded).throwUnlessIn(declaredLosses);
             log.restart();
             ring.relabel(StoreLabel.afterLoss(owner));
-        } else if (!label.isNone() && !log.isIntact()) {
+        } else if (witness.missesFiles(label.mark().id())) {
+            StoreLoss.olderCopyOf(label.mark()).throwUnlessIn(declaredLosses);
+            log.restart();
+            ring.relabel(StoreLabel.afterLoss(owner));
+        } else if (!label.isNone()
+                && (!log.isIntact() || witness.missesReadings(label.mark().id(), log))) {
             new StoreLoss("files of the log of readings (log-*) are missing or cut short", "log " + label.mark())
                     .throwUnlessIn(declaredLosses);
             log.restart();
         }
-        return new HolderStore(new SealedFiles(store, ring, found), log, owner, declaredLosses);
+        return new HolderStore(new SealedFiles(store, ring, witness, found), log, owner, declaredLosses);
     }
 
     /**
@@ -95,9 +102,9 @@ record HolderStore(SealedFiles files, ReadingLog log, Hash owner, Set<String> de
         checkIn(registry, holdsFor);
     }
 
-    /** Logs a reading, on this store and no other. */
-    void logReading(Registration entry, AccountId reader, String purpose) throws IOException {
+    /** Logs a reading, on this store and no other, in an organisation's share of the log. */
+    void logReading(Registration entry, AccountId reader, String purpose, String payer) throws IOException {
         files.requireVolume();
-        log.add(entry, reader, purpose);
+        log.add(entry, reader, purpose, payer);
     }
 }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import org.tallystick.crypto.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
@@ -39,7 +41,8 @@ import org.tallystick.spi.storage.AttachmentStore;
 final class ReadingLog {
     static final int MAX_ANSWER = 400;
 
-    private static final int MAX_LINES_A_DAY = 1_000_000;
+    static final int MAX_LINES_A_DAY = 1_000_000;
+
     private static final String INDEX = "log-index";
     private static final int INDEX_DAYS = 1_024; // a day has the place of its remainder
     private static final int PLACE = 2 * Integer.BYTES; // the day and its number of lines
@@ -47,17 +50,32 @@ final class ReadingLog {
     private static final int DAYS_KEPT = 731;
     private static final int MAX_RECENT = 4_096;
 
+    /** Persons who read their own data share apart from an organisation's staff. */
+    private record Share(String organisation, boolean ofSubjects) {}
+
     private final AttachmentStore store;
+    private final int maxLinesADay;
+    private final StoreWitness witness;
     private final Supplier<Instant> clock;
     private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
     private final Map<List<?>, Instant> recent = new LinkedHashMap<>();
+    private final Map<Share, Long> linesByShare = new HashMap<>(); // since the start, on one day
+    private long dayOfShares;
     private volatile long since; // in Unix milliseconds
     private boolean begun;
     private boolean intact;
     private long closed; // the last day whose root has been taken
 
-    ReadingLog(AttachmentStore store, Map<String, Long> found, Supplier<Instant> clock) throws IOException {
+    ReadingLog(
+            AttachmentStore store,
+            Map<String, Long> found,
+            StoreWitness witness,
+            int maxLinesADay,
+            Supplier<Instant> clock)
+            throws IOException {
         this.store = store;
+        this.witness = witness;
+        this.maxLinesADay = maxLinesADay;
         this.clock = clock;
         found.keySet().stream()
                 .filter(name -> name.matches("log-[0-9]{1,9}"))
@@ -81,6 +99,10 @@ final class ReadingLog {
         return intact;
     }
 
+    long linesOf(long day) {
+        return lines.getOrDefault(day, 0L);
+    }
+
     private static int placeOf(long day) {
         return Long.BYTES + (int) (day % INDEX_DAYS) * PLACE;
     }
@@ -92,8 +114,12 @@ final class ReadingLog {
                 ByteBuffer.allocate(PLACE).putInt((int) day).putInt((int) count).array());
     }
 
-    /** The line is on the disk before anything is read. */
-    synchronized void add(Registration entry, AccountId reader, String stated) throws IOException {
+    /**
+     * The line is on the disk before anything is read.
+     *
+     * @param payer an organisation; it gets no more lines of a day than are still free
+     */
+    synchronized void add(Registration entry, AccountId reader, String stated, String payer) throws IOException {
         Hash commitment = entry.commitment();
         String purpose = reader.equals(entry.terms().subject()) ? "" : stated; // which a subject could vary without end
 
@@ -105,8 +131,14 @@ final class ReadingLog {
         }
         long day = Math.max(AttachmentsContract.dayOf(now), closed + 1);
         long count = lines.getOrDefault(day, 0L);
-        if (count == MAX_LINES_A_DAY) {
-            throw new IOException("a node logs at most " + MAX_LINES_A_DAY + " readings a day");
+        if (day != dayOfShares) {
+            linesByShare.clear();
+            dayOfShares = day;
+        }
+        Share share = new Share(payer, reader.equals(entry.terms().subject()));
+        if (linesByShare.getOrDefault(share, 0L) >= maxLinesADay - count) {
+            throw new IOException(
+                    SafeText.line(payer) + " has used up its share of this node's log of readings for today");
         }
         if (count > 0) { // throws if the file has gone meanwhile; writing would fill the gap with zeros
             store.read("log-" + day, count * Reading.SIZE - 1, 1);
@@ -118,7 +150,9 @@ final class ReadingLog {
                         .line()
                         .toArray());
         lines.put(day, count + 1);
+        linesByShare.merge(share, 1L, Long::sum);
         count(day, count + 1);
+        witness.readingLogged(day, count + 1);
         recent.put(same, now);
         if (recent.size() > MAX_RECENT) {
             recent.remove(recent.keySet().iterator().next());
@@ -188,6 +222,7 @@ final class ReadingLog {
     /** After a loss: keeps the lines that are left, and claims to be whole only from now on. */
     synchronized void restart() throws IOException {
         writeIndex(clock.get().toEpochMilli());
+        witness.forgetReadingsBefore(Long.MAX_VALUE);
     }
 
     private void writeIndex(long wholeSince) throws IOException {
@@ -221,8 +256,9 @@ final class ReadingLog {
 
     /** By the time of a block, which one wrong clock cannot move. */
     synchronized void removeOld(Instant lastBlock) throws IOException {
-        Set<Long> old =
-                lines.headMap(AttachmentsContract.dayOf(lastBlock) - DAYS_KEPT).keySet();
+        long firstKept = AttachmentsContract.dayOf(lastBlock) - DAYS_KEPT;
+        witness.forgetReadingsBefore(firstKept);
+        Set<Long> old = lines.headMap(firstKept).keySet();
         for (long day : old) {
             count(day, 0);
         }

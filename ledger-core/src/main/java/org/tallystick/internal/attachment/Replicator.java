@@ -64,13 +64,15 @@ final class Replicator {
         for (PublicKey holder : duty.get().rules().holders().stream()
                 .filter(other -> !node.isSelf(other))
                 .map(Custodian::node)
-                .sorted(Comparator.comparing(from.failed()::contains))
+                .sorted(Comparator.<PublicKey, Boolean>comparing(from.failed()::contains)
+                        .thenComparing(node.slowHolders.now()::contains))
                 .toList()) {
             try {
                 new AttachmentClient(node)
                         .copy(
                                 holder,
                                 job.commitment(),
+                                job.payer(),
                                 duty.get().entry().terms().validUntil(),
                                 from.pacer());
                 from.failed().remove(holder);

@@ -1,12 +1,10 @@
 package org.tallystick.internal.attachment;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** A bounded queue that serves its payers in turn. A payer gets no more places than are still free. Thread-safe. */
 final class RoundRobinQueue<P, T> {
@@ -26,7 +24,6 @@ final class RoundRobinQueue<P, T> {
         }
         waiting.computeIfAbsent(payer, unused -> new ArrayDeque<>()).add(item);
         size++;
-        notifyAll();
         return true;
     }
 
@@ -43,13 +40,5 @@ final class RoundRobinQueue<P, T> {
         }
         size--;
         return Optional.of(item);
-    }
-
-    /** The same, and waits up to a time for one; may return empty sooner. */
-    synchronized Optional<T> poll(Duration patience) throws InterruptedException {
-        if (size == 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, patience.toNanos());
-        }
-        return poll();
     }
 }

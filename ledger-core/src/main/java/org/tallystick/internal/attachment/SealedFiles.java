@@ -34,6 +34,8 @@ public final class SealedFiles {
 
     private final AttachmentStore store;
     private final KeyRing ring;
+    private final StoreWitness witness;
+    private final VolumeShares shares;
     private final Map<Hash, SealedFile> held = new ConcurrentHashMap<>();
     private final Set<Hash> damaged = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong();
@@ -47,28 +49,37 @@ public final class SealedFiles {
         AttachmentContent writeTo(OutputStream out) throws IOException;
     }
 
-    /** A file; {@code validUntil} is that of its deposit, in Unix milliseconds. */
-    record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, long size) {
+    /** Lets a chunk with a number of plain bytes be written, or throws. */
+    private interface ChunkGate {
+        void admit(int size) throws IOException;
+    }
+
+    /** A file; {@code validUntil} is that of its deposit, in Unix milliseconds, and {@code payer} the tag of an organisation. */
+    record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, String payer, long size) {
         String name() {
-            return PREFIX + commitment + "-" + slot + "-" + validUntil + "-" + keyMark;
+            return PREFIX + commitment + "-" + slot + "-" + validUntil + "-" + keyMark + "-" + payer;
         }
     }
 
     public SealedFiles(AttachmentStore store, KeyVault vault, Map<String, Long> found) throws IOException {
-        this(store, new KeyRing(store, vault, found), found);
+        this(store, new KeyRing(store, vault, found), new StoreWitness(store, found, StoreWitness.Note.NONE), found);
     }
 
-    SealedFiles(AttachmentStore store, KeyRing ring, Map<String, Long> found) throws IOException {
+    SealedFiles(AttachmentStore store, KeyRing ring, StoreWitness witness, Map<String, Long> found) throws IOException {
         this.store = store;
         this.ring = ring;
+        this.witness = witness;
+        this.shares = new VolumeShares(store);
+        witness.follow(ring.label().mark().id());
         for (String name : found.keySet()) {
-            if (name.matches(PREFIX + "[0-9a-f]{64}-[0-9]{1,7}-[0-9]{1,18}-[0-9a-f]{16}")) {
+            if (name.matches(PREFIX + "[0-9a-f]{64}-[0-9]{1,7}-[0-9]{1,18}-[0-9a-f]{16}-[0-9a-f]{16}")) {
                 String[] parts = name.split("-");
                 adopt(new SealedFile(
                         Hash.fromHex(parts[1]),
                         Integer.parseInt(parts[2]),
                         Long.parseLong(parts[3]),
                         parts[4],
+                        parts[5],
                         found.get(name)));
             }
         }
@@ -84,6 +95,7 @@ public final class SealedFiles {
         if (file.slot() < ring.size()
                 && file.keyMark().equals(keyMark(file.slot()))
                 && !(held.containsKey(file.commitment()) && verify(file.commitment()))) {
+            shares.count(file.payer(), 1, VolumeShares.BLOCK + file.size());
             add(file);
         } else {
             store.delete(List.of(file.name()));
@@ -123,11 +135,13 @@ public final class SealedFiles {
     /** Throws unless the store is still the one that was opened. */
     synchronized void requireVolume() throws IOException {
         ring.requireVolume();
+        witness.requireVolume();
     }
 
     /** Throws unless the store and the vault are still the ones that were opened. */
     synchronized void requirePresent() throws IOException {
         ring.requirePresent();
+        witness.requireVolume();
     }
 
     synchronized StoreLabel label() throws IOException {
@@ -136,6 +150,16 @@ public final class SealedFiles {
 
     synchronized void relabel(StoreLabel next) throws IOException {
         ring.relabel(next);
+        witness.follow(next.mark().id());
+    }
+
+    /** Reserves room for the organisations that this node holds for. */
+    void shareAmong(Collection<String> organisations) {
+        shares.shareAmong(organisations);
+    }
+
+    List<String> warnings() {
+        return shares.warnings();
     }
 
     /** The number of files that have been stored since this was opened. */
@@ -156,6 +180,7 @@ public final class SealedFiles {
             spoil(file.slot());
             strays.add(file.name());
             bytes.addAndGet(-file.size());
+            shares.count(file.payer(), -1, -VolumeShares.BLOCK - file.size());
         }
     }
 
@@ -165,7 +190,7 @@ public final class SealedFiles {
     }
 
     private synchronized int takeSlot() throws IOException {
-        ring.requireVolume();
+        requireVolume();
         int slot = taken.nextClearBit(0);
         if (slot >= MAX_FILES) {
             throw new IOException("a node holds at most " + MAX_FILES + " attachments");
@@ -182,8 +207,33 @@ public final class SealedFiles {
         return new AesGcm(ring.key(slot));
     }
 
-    /** Stores an attachment durably. {@code beforeChunk} gets the size of each chunk, and may wait or throw. */
-    public AttachmentContent put(Instant validUntil, IntConsumer beforeChunk, PlainWriter plain) throws IOException {
+    /**
+     * Stores an attachment durably.
+     *
+     * @param payer the organisation whose share of the room it takes
+     * @param beforeChunk gets the size of each chunk, and may wait or throw
+     */
+    public AttachmentContent put(String payer, Instant validUntil, IntConsumer beforeChunk, PlainWriter plain)
+            throws IOException {
+        shares.take(payer, 1, VolumeShares.BLOCK);
+        AtomicLong charged = new AtomicLong(VolumeShares.BLOCK);
+        ChunkGate gate = size -> {
+            beforeChunk.accept(size);
+            shares.take(payer, 0, size + AesGcm.OVERHEAD);
+            charged.addAndGet(size + AesGcm.OVERHEAD);
+        };
+        try {
+            AttachmentContent content = write(VolumeShares.tagOf(payer), validUntil, gate, plain);
+            shares.stored(payer);
+            return content;
+        } catch (IOException | RuntimeException | Error e) {
+            shares.count(VolumeShares.tagOf(payer), -1, -charged.get());
+            throw e;
+        }
+    }
+
+    private AttachmentContent write(String payer, Instant validUntil, ChunkGate beforeChunk, PlainWriter plain)
+            throws IOException {
         int slot = takeSlot();
         AtomicReference<AttachmentContent> content = new AtomicReference<>();
         AtomicReference<SealedFile> file = new AtomicReference<>();
@@ -197,10 +247,12 @@ public final class SealedFiles {
                         slot,
                         Math.max(0, Math.min(validUntil.toEpochMilli(), 1L << 50)),
                         keyMark(slot),
+                        payer,
                         sealing.size));
                 return file.get().name();
             });
             requireVolume();
+            witness.fileStored();
         } catch (IOException | RuntimeException | Error e) {
             synchronized (this) {
                 spoil(slot);
@@ -246,6 +298,7 @@ public final class SealedFiles {
             damaged.remove(commitment);
         });
         if (!spoiled.isEmpty()) {
+            witness.requireVolume();
             try {
                 ring.renew(spoiled);
             } finally {
@@ -281,10 +334,10 @@ public final class SealedFiles {
         private final ByteArrayOutputStream plain = new ByteArrayOutputStream();
         private final AesGcm cipher;
         private final OutputStream out;
-        private final IntConsumer beforeChunk;
+        private final ChunkGate beforeChunk;
         private long size;
 
-        Sealing(AesGcm cipher, OutputStream out, IntConsumer beforeChunk) {
+        Sealing(AesGcm cipher, OutputStream out, ChunkGate beforeChunk) {
             this.cipher = cipher;
             this.out = out;
             this.beforeChunk = beforeChunk;
@@ -308,7 +361,7 @@ public final class SealedFiles {
         }
 
         void seal() throws IOException {
-            beforeChunk.accept(plain.size());
+            beforeChunk.admit(plain.size());
             out.write(cipher.seal(size / SEALED_CHUNK, plain.toByteArray()));
             size += plain.size() + AesGcm.OVERHEAD;
             plain.reset();

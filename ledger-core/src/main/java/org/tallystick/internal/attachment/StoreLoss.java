@@ -36,6 +36,11 @@ final class StoreLoss extends IOException {
                 "the ledger has recorded another or a newer store of attachments for this node than it has", recorded);
     }
 
+    /** The node has stored a file that this copy of its store lacks. */
+    static StoreLoss olderCopyOf(StoreMark store) {
+        return new StoreLoss("this is an older copy of the node's attachments, without its last files", store);
+    }
+
     String code() {
         return code;
     }

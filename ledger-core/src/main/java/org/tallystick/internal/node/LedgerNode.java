@@ -73,11 +73,15 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 
 /** The ledger that the application sees; delegates to the node that runs now. */
 final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, AttachmentLink {
+    private static final Bytes ATTACHMENT_NOTE = Bytes.utf8("attachments");
+
     private final NodeSupervisor owner;
     private final AccountLanes lanes;
     private final NodeState state;
@@ -360,6 +364,16 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     @Override
     public long finalTransactions() {
         return owner.meters().transactions.get();
+    }
+
+    @Override
+    public Optional<byte[]> readAttachmentNote() {
+        return Optional.ofNullable(node().store().get(ColumnFamily.META, ATTACHMENT_NOTE.toArray()));
+    }
+
+    @Override
+    public void writeAttachmentNote(byte[] value) {
+        node().store().commit(new WriteBatch().put(ColumnFamily.META, ATTACHMENT_NOTE.toArray(), value));
     }
 
     private static void requireHeight(long height) {

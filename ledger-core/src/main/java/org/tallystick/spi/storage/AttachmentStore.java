@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * Named files for one node's attachments: their encrypted bytes, their encrypted keys, and the log of readings. Never part of a
- * backup. Called from several threads, never for two changes of one name at once; all methods may block. Names have at most 120
+ * backup. Called from several threads, never for two changes of one name at once; all methods may block. Names have at most 160
  * of a-z, 0-9 and -.
  */
 public interface AttachmentStore {
@@ -20,6 +20,12 @@ public interface AttachmentStore {
 
     /** Called once, first. Removes what a crash has left half written, and gives all names with their sizes. */
     Map<String, Long> open() throws IOException;
+
+    /**
+     * The bytes that further attachments may take, roughly; 0 or more. Called before each chunk of 64 KiB is written, so it should be
+     * cheap. The node divides this room among the organisations that it holds for.
+     */
+    long freeBytes() throws IOException;
 
     /** Makes or replaces a file: whole and durable when this returns, and never visible in part. */
     void put(FileContent content) throws IOException;

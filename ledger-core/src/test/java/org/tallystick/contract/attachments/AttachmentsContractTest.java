@@ -27,6 +27,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
 import org.tallystick.contract.attachments.AttachmentRecords.CallOffShortened;
 import org.tallystick.contract.attachments.AttachmentRecords.CannotCallOff;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassTermShortened;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
@@ -301,6 +302,53 @@ class AttachmentsContractTest {
     }
 
     @Test
+    void noOrderOfAControllerKeepsTheGovernorsFromErasing() throws ContractRevert {
+        Hash bill = register(BILLS);
+        Hash erasedMeanwhile = register(BILLS);
+        erase(erasedMeanwhile);
+        bench.advance(PERIOD);
+        bench.call(parent, new Expire("town"));
+        long ofController = erase(bill);
+        decide(new Erase(List.of(bill, erasedMeanwhile)));
+        bench.call(officer, new CallOff(ofController));
+        assertThat(bench.query(new EntryOf(bill)).orElseThrow().pendingOrders()).containsExactly(ofController + 1);
+        bench.advance(PERIOD);
+        bench.call(parent, new Expire("town"));
+        assertThat(bench.query(new EntryOf(bill)).orElseThrow().erasure()).contains(ofController + 1);
+    }
+
+    @Test
+    void aHoldCallsOffTheOrdersOfBothTheControllerAndTheGovernors() throws ContractRevert {
+        Hash bill = register(BILLS);
+        long ofController = erase(bill);
+        decide(new Erase(List.of(bill)));
+        bench.call(court, new SetHold(bill, "case 1", true));
+        assertThat(receipt(ofController).order().status()).isEqualTo(OrderStatus.CALLED_OFF);
+        assertThat(receipt(ofController + 1).order().status()).isEqualTo(OrderStatus.CALLED_OFF);
+    }
+
+    private long revisionsOf(String node) throws ContractRevert {
+        return bench.query(new DutiesOf(account(node))).revisions();
+    }
+
+    @Test
+    void aNodeRereadsTheRegisterOnlyForAClassThatItHasGainedWithItsConsent() throws ContractRevert {
+        long ofNeighbour = revisionsOf("neighbour");
+        long ofArchive = revisionsOf("archive");
+        setClass(NOTES, 1);
+        setClass(new DataClass("town", "new"), 0);
+        checkIn("town", "town", "archive");
+        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(node("town"), node("archive"))));
+        assertThat(revisionsOf("neighbour")).isEqualTo(ofNeighbour);
+        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(node("town"), node("neighbour"))));
+        setClass(NOTES, 1);
+        assertThat(revisionsOf("neighbour")).isEqualTo(ofNeighbour + 1);
+        assertThat(revisionsOf("archive")).isEqualTo(ofArchive);
+        checkIn("archive", "town");
+        assertThat(revisionsOf("archive")).isEqualTo(ofArchive + 1);
+    }
+
+    @Test
     void oneKeyCannotGetRoundThePeriod() throws ContractRevert {
         Hash bill = register(BILLS);
         Hash note = register(NOTES);
@@ -318,6 +366,7 @@ class AttachmentsContractTest {
     @Test
     void aTermShorterThanThePeriodErasesNothingWithinIt() throws ContractRevert {
         bench.call(officer, new SetClass(BILLS, 1, 48, List.of(node("town"), node("neighbour"))));
+        assertThat(bench.events()).containsExactly(new ClassTermShortened(BILLS, 1));
         Hash bill = register(BILLS);
         bench.advance(PERIOD.minusMinutes(1));
         bench.call(parent, new Expire("town"));

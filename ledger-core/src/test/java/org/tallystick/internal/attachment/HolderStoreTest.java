@@ -34,6 +34,7 @@ class HolderStoreTest {
     private final InMemoryAttachments volume = new InMemoryAttachments();
     private InMemoryAttachments vault = new InMemoryAttachments();
     private StoreMark onLedger = StoreMark.NONE;
+    private Optional<byte[]> besideBlocks = Optional.empty();
     private int declarations;
     private int checkIns;
     private long nanoTime;
@@ -59,6 +60,18 @@ class HolderStoreTest {
         @Override
         public StoreMark recorded() {
             return onLedger;
+        }
+    };
+
+    private final StoreWitness.Note note = new StoreWitness.Note() {
+        @Override
+        public Optional<byte[]> read() {
+            return besideBlocks;
+        }
+
+        @Override
+        public void write(byte[] value) {
+            besideBlocks = Optional.of(value);
         }
     };
 
@@ -92,7 +105,7 @@ class HolderStoreTest {
     }
 
     private void open(StoreMark known, String... declared) throws IOException {
-        running = HolderStore.open(volume, vault, OWNER, known, Set.of(declared), () -> now);
+        running = HolderStore.open(volume, vault, note, OWNER, known, Set.of(declared), () -> now);
         schedule = new CheckInSchedule(running, registry, () -> nanoTime);
     }
 
@@ -110,18 +123,18 @@ class HolderStoreTest {
     private Hash put() throws IOException {
         List<Part> parts = List.of(new Part("scan", true, Blob.of(Bytes.utf8("a bill"))));
         return running.files()
-                .put(now, size -> {}, out -> AttachmentContent.write(Hash.ZERO, parts, out))
+                .put("town", now, size -> {}, out -> AttachmentContent.write(Hash.ZERO, parts, out))
                 .commitment();
     }
 
     private void read(String purpose) throws IOException {
+        running.logReading(entry(), new AccountId(OWNER), purpose, "town");
+    }
+
+    private Registration entry() {
         AccountId subject = new AccountId(Hash.ZERO);
         DepositTerms terms = new DepositTerms("Bill", new DataClass("a", "b"), subject, subject, Optional.empty(), now);
-        running.logReading(
-                new Registration(
-                        held, terms, now, now, List.of(), Optional.empty(), Optional.empty(), Optional.empty()),
-                new AccountId(OWNER),
-                purpose);
+        return new Registration(held, terms, now, now, List.of(), Optional.empty(), Optional.empty(), List.of());
     }
 
     /** The older copy is one of the running node, without its last attachment. */
@@ -160,6 +173,7 @@ class HolderStoreTest {
     @EnumSource(names = {"NEITHER", "OLDER_BOTH"})
     void withoutItsBlocksTheNodeLearnsOfTheLossFromTheLedgerHoweverOftenItRestarts(Mishap mishap) throws IOException {
         suffer(mishap);
+        besideBlocks = Optional.empty();
         for (int restart = 0; restart < 5; restart++) {
             open(StoreMark.NONE);
             assertThatThrownBy(() -> schedule.now(List.of())).isInstanceOf(StoreLoss.class);
@@ -170,6 +184,47 @@ class HolderStoreTest {
         open(StoreMark.NONE, loss.code());
         schedule.now(List.of());
         assertThat(declarations).isEqualTo(1);
+    }
+
+    private void copyNow() {
+        olderFiles = Map.copyOf(volume.files);
+        olderRoot = vault.root().orElseThrow();
+    }
+
+    @Test
+    void aCopySinceTheLastCheckInThatLacksOneFileIsALoss() throws IOException {
+        copyNow();
+        put();
+        suffer(Mishap.OLDER_BOTH);
+        assertThatThrownBy(() -> running.files().requirePresent()).isInstanceOf(KeyRing.Vanished.class);
+        assertThatThrownBy(this::put).isInstanceOf(KeyRing.Vanished.class);
+        assertThat(refusal().code()).isEqualTo(onLedger.lossCode());
+        start(onLedger.lossCode());
+        start();
+        assertThat(declarations).isEqualTo(1);
+    }
+
+    @Test
+    void aCopyThatLacksOneReadingIsALossOfTheLog() throws IOException {
+        read("assessment");
+        copyNow();
+        read("appeal");
+        suffer(Mishap.OLDER_BOTH);
+        assertThat(refusal()).hasMessageContaining("log of readings");
+        start(refusal().code());
+        start();
+        assertThat(declarations).isZero();
+    }
+
+    @Test
+    void aCrashAtAnyStepOfANewFileIsNoLoss() throws IOException {
+        for (int steps = 0; steps < 4; steps++) {
+            volume.stepsLeft.set(steps);
+            assertThatThrownBy(this::put).hasMessage("the power is off");
+            volume.stepsLeft.set(Long.MAX_VALUE);
+            start();
+        }
+        assertThat(declarations).isZero();
     }
 
     @Test
@@ -187,7 +242,7 @@ class HolderStoreTest {
     @Test
     void theStoreOfAnotherNodeIsLeftAlone() {
         Map<String, byte[]> files = Map.copyOf(volume.files);
-        assertThatThrownBy(() -> HolderStore.open(volume, vault, Hash.ZERO, StoreMark.NONE, Set.of(), () -> now))
+        assertThatThrownBy(() -> HolderStore.open(volume, vault, note, Hash.ZERO, StoreMark.NONE, Set.of(), () -> now))
                 .hasMessageContaining("another node");
         assertThat(volume.files).isEqualTo(files);
     }
@@ -248,6 +303,21 @@ class HolderStoreTest {
         volume.files.keySet().removeIf(name -> name.matches("log-[0-9]+"));
         assertThatThrownBy(() -> read("appeal")).isInstanceOf(IOException.class);
         assertThat(refusal()).hasMessageContaining("log of readings");
+    }
+
+    @Test
+    void anOrganisationThatReadsWithoutEndLeavesLinesOfTheLogToTheOthers() throws IOException {
+        InMemoryAttachments empty = new InMemoryAttachments();
+        ReadingLog log = new ReadingLog(empty, Map.of(), new StoreWitness(empty, Map.of(), note), 10, () -> now);
+        AccountId reader = new AccountId(OWNER);
+        for (int line = 0; line < 5; line++) {
+            log.add(entry(), reader, "purpose " + line, "hostile");
+        }
+        assertThatThrownBy(() -> log.add(entry(), reader, "one more", "hostile"))
+                .hasMessageContaining("its share");
+        log.add(entry(), reader, "assessment", "town");
+        now = now.plusSeconds(86_400);
+        log.add(entry(), reader, "one more", "hostile");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,12 @@ class SealedFilesTest {
     }
 
     private static Hash put(SealedFiles files, byte[] bytes) throws IOException {
+        return put(files, "town", bytes);
+    }
+
+    private static Hash put(SealedFiles files, String payer, byte[] bytes) throws IOException {
         return files.put(
+                        payer,
                         Instant.EPOCH,
                         size -> {},
                         out -> AttachmentContent.write(
@@ -65,13 +71,53 @@ class SealedFilesTest {
                 .hasMessageContaining("too large");
     }
 
+    /** Stores files until the payer's share is used up. */
+    private static List<Hash> fill(SealedFiles files, String payer, int size) {
+        List<Hash> stored = new ArrayList<>();
+        assertThatThrownBy(() -> {
+                    while (stored.size() < 1_000) {
+                        stored.add(put(files, payer, new byte[size]));
+                    }
+                })
+                .hasMessageContaining(payer + " has used up its share");
+        return stored;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 70_000})
+    void anOrganisationThatFillsTheVolumeLeavesTheOthersTheirSharesAlsoAfterARestart(int size) throws IOException {
+        disk.capacity.set(2 << 20);
+        List<String> all = List.of("town", "archive", "hostile");
+        SealedFiles files = open();
+        files.shareAmong(all);
+        List<Hash> flood = fill(files, "hostile", size);
+        assertThat(files.warnings()).singleElement().asString().contains("hostile");
+
+        SealedFiles again = open();
+        again.shareAmong(all);
+        assertThat(fill(again, "hostile", size)).isEmpty();
+        assertThat(fill(again, "town", size)).hasSizeGreaterThan(flood.size() / 5);
+        assertThat(fill(again, "archive", size)).hasSizeGreaterThan(flood.size() / 5);
+        again.erase(flood);
+        put(again, "hostile", new byte[size]);
+        assertThat(again.warnings()).noneMatch(warning -> warning.contains("hostile"));
+    }
+
+    @Test
+    void anOrganisationAloneCanUseTheWholeVolume() throws IOException {
+        disk.capacity.set(1 << 20);
+        SealedFiles files = open();
+        files.shareAmong(List.of("town"));
+        assertThat(fill(files, "town", 100_000)).hasSizeGreaterThanOrEqualTo(9);
+    }
+
     @Test
     void afterAnErasureNoEarlierFileOpensIt() throws IOException {
         SealedFiles files = open();
         Hash erased = put(files, new byte[9]);
         Map<String, byte[]> before = Map.copyOf(disk.files);
         files.erase(List.of(erased));
-        assertThat(disk.files.keySet()).doesNotContainAnyElementsOf(before.keySet());
+        assertThat(disk.files.keySet()).filteredOn(before::containsKey).containsExactly("file-count");
         Hash inItsSlot = put(files, new byte[3]);
         disk.files.putAll(before);
         assertThat(open().all()).containsExactly(inItsSlot);

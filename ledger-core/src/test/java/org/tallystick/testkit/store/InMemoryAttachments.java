@@ -22,6 +22,9 @@ public final class InMemoryAttachments implements AttachmentStore, KeyVault {
     /** The steps until all fail; each change has one before its effect and one after. */
     public final AtomicLong stepsLeft = new AtomicLong(Long.MAX_VALUE);
 
+    /** The bytes that the files may take together. */
+    public final AtomicLong capacity = new AtomicLong(1L << 40);
+
     private volatile Optional<byte[]> root = Optional.empty();
 
     private void change(Runnable effect) throws IOException {
@@ -40,6 +43,12 @@ public final class InMemoryAttachments implements AttachmentStore, KeyVault {
     public Map<String, Long> open() {
         return files.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, file -> (long) file.getValue().length));
+    }
+
+    @Override
+    public long freeBytes() {
+        long taken = files.values().stream().mapToLong(file -> file.length).sum();
+        return Math.max(0, capacity.get() - taken);
     }
 
     @Override

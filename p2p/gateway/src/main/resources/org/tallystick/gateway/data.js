@@ -23,9 +23,9 @@ async function content(commitment) {
   return note('good', facts(...fields.map(one => [title(null, one.name), plain(JSON.parse(one.json))]), ...blobs.map(name => [title(null, name), file(name)])), result);
 }
 
-function holding({ entry: { commitment, terms, since, until, holds, replacedBy, erasure, pendingOrder }, holders: all, readings, unanswered }) {
+function holding({ entry: { commitment, terms, since, until, holds, replacedBy, erasure, pendingOrders }, holders: all, readings, unanswered }) {
   const result = output();
-  const state = erasure ? badge('warn', 'ordered') : pendingOrder ? badge('warn', 'willBeErased')
+  const state = erasure ? badge('warn', 'ordered') : pendingOrders.length ? badge('warn', 'willBeErased')
     : holds.length ? badge('warn', 'frozen') : replacedBy && badge('warn', 'replaced');
   return card([title(null, terms.kind), ' ', state],
     facts([t('responsible'), el('bdi', terms.dataClass.organisation)], [t('heldBy'), holders(all)], [t('since'), time(since)],

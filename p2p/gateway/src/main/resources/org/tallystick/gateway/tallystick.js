@@ -686,7 +686,7 @@ export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries 
 const BUILT_IN = new Map([
   ['access', 'b10a94b97d958eb0eddcb13815fc31adb05f95f3d09b351dbdcfec836b80a7e8'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
-  ['attachments', 'aec370809a83bed7fb8a387307b1a31dc91b686261d7c78cb5cc17c7a960bedb'],
+  ['attachments', '57dddb68b8859c6a39b3f0ca2bb123ff82f615a395865033483d9c4fbef0c213'],
   ['governance', '2debe11ffb2b5d3439bea5bbd68821d19975e1675a9cb53e135c0b28116a6c8e'],
   ['members', '2daafd7cc5f4bd688bfd5d27db59f9e9c5975ff9c41f3c202b67c88f7975ea59'],
   ['registry', 'af8978468fc6e2f128826f6eff9b0e9794fba8dad9dc679ebf9baeb1be7df720'],

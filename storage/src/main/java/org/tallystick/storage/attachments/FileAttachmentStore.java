@@ -53,6 +53,11 @@ public final class FileAttachmentStore implements AttachmentStore {
     }
 
     @Override
+    public long freeBytes() throws IOException {
+        return Math.max(0, made().toFile().getUsableSpace() - MIN_FREE);
+    }
+
+    @Override
     public void put(FileContent content) throws IOException {
         Path draft = made().resolve(drafts.incrementAndGet() + DRAFT);
         try {

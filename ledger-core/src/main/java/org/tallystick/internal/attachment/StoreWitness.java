@@ -1,0 +1,125 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.AttachmentStore;
+
+/**
+ * Notes beside the node's blocks how far its attachments have come, after each new file and each reading. The ledger learns of new
+ * files only once a minute, and of readings once a day; this shows a copy that lacks a single one. The volume is always written
+ * first, so a crash never looks like a loss. Thread-safe.
+ */
+final class StoreWitness {
+    private static final String COUNTER = "file-count";
+
+    /** One record that is kept apart from volume and vault. */
+    interface Note {
+        /** For a store that no node uses. */
+        Note NONE = new Note() {
+            @Override
+            public Optional<byte[]> read() {
+                return Optional.empty();
+            }
+
+            @Override
+            public void write(byte[] value) {}
+        };
+
+        Optional<byte[]> read() throws IOException;
+
+        /** Durable when this returns. */
+        void write(byte[] value) throws IOException;
+    }
+
+    /** Of the store with an id: the number of files ever stored, the day of the last reading, and that day's number of lines. */
+    private record Seen(Hash store, long files, long day, long lines) {
+        static final Seen NOTHING = new Seen(Hash.ZERO, 0, 0, 0);
+
+        byte[] encode() {
+            return ByteBuffer.allocate(Hash.SIZE + 3 * Long.BYTES)
+                    .put(store.toArray())
+                    .putLong(files)
+                    .putLong(day)
+                    .putLong(lines)
+                    .array();
+        }
+
+        static Seen decode(byte[] bytes) {
+            ByteBuffer numbers = ByteBuffer.wrap(bytes).position(Hash.SIZE);
+            return new Seen(Hash.of(bytes, 0), numbers.getLong(), numbers.getLong(), numbers.getLong());
+        }
+    }
+
+    private final AttachmentStore volume;
+    private final Note note;
+    private long files; // as the volume counts them; guarded by this, as what follows
+    private Seen seen;
+
+    StoreWitness(AttachmentStore volume, Map<String, Long> found, Note note) throws IOException {
+        this.volume = volume;
+        this.note = note;
+        this.files = found.getOrDefault(COUNTER, 0L) == Long.BYTES ? readCounter() : 0;
+        this.seen = note.read().map(Seen::decode).orElse(Seen.NOTHING);
+    }
+
+    private long readCounter() throws IOException {
+        return ByteBuffer.wrap(volume.read(COUNTER, 0, Long.BYTES)).getLong();
+    }
+
+    /** Whether the store with this id has had more files than the volume counts. */
+    synchronized boolean missesFiles(Hash store) {
+        return seen.store().equals(store) && seen.files() > files;
+    }
+
+    /** Whether the store with this id has had a reading that the log lacks. */
+    synchronized boolean missesReadings(Hash store, ReadingLog log) {
+        return seen.store().equals(store) && seen.lines() > log.linesOf(seen.day());
+    }
+
+    /** Names the store that later notes are about. */
+    synchronized void follow(Hash store) {
+        if (!seen.store().equals(store)) {
+            seen = new Seen(store, files, 0, 0);
+        }
+    }
+
+    /** Throws if an older copy has taken the volume's place since it was opened. */
+    synchronized void requireVolume() throws IOException {
+        boolean isOlder;
+        try {
+            isOlder = files > 0 && readCounter() < files;
+        } catch (IOException e) {
+            throw (IOException) new KeyRing.Vanished("volume").initCause(e);
+        }
+        if (isOlder) {
+            throw new KeyRing.Vanished("volume");
+        }
+    }
+
+    synchronized void fileStored() throws IOException {
+        requireVolume();
+        volume.write(
+                COUNTER, 0, ByteBuffer.allocate(Long.BYTES).putLong(files + 1).array());
+        files++;
+        keep(new Seen(seen.store(), files, seen.day(), seen.lines()));
+    }
+
+    synchronized void readingLogged(long day, long lines) throws IOException {
+        keep(new Seen(seen.store(), seen.files(), day, lines));
+    }
+
+    /** Readings before a day are about to be removed, or have been declared lost. */
+    synchronized void forgetReadingsBefore(long day) throws IOException {
+        if (seen.lines() > 0 && seen.day() < day) {
+            readingLogged(0, 0);
+        }
+    }
+
+    private void keep(Seen next) throws IOException {
+        note.write(next.encode());
+        seen = next;
+    }
+}
