@@ -44,7 +44,7 @@ public final class LedgerBuilder {
     private final List<Signer> furtherKeys = new ArrayList<>();
     private final List<LedgerService> services = new ArrayList<>();
     private Optional<Supplier<LedgerService>> attachments = Optional.empty();
-    private Consumer<AttachmentRecords.ErasureOrder> onErased = order -> {};
+    private final List<Consumer<AttachmentRecords.ErasureOrder>> onErased = new ArrayList<>();
     private final Set<String> holdsFor = new HashSet<>();
     private final Set<String> declaredLosses = new HashSet<>();
     private Duration auditInterval = Duration.ofDays(1);
@@ -165,6 +165,8 @@ public final class LedgerBuilder {
      * destroys what is left of keys that do not fit, and fetches the attachments from other holders. Unless only the log was lost,
      * the ledger records the loss, and receipts for attachments from before it are never complete.
      *
+     * <p>A code that health gives for derived data declares that this data is deleted. The node then only stops waiting for it.
+     *
      * @param code from the message of {@link #open()} or of the node's health; for a successor that has neither attachments
      *     nor vault, also {@code DutiesOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
      */
@@ -176,9 +178,11 @@ public final class LedgerBuilder {
     /**
      * Adds a listener that deletes what the application has derived from erased attachments. It gets each order in force, again after each
      * start, in order, on a thread of its own. While it throws it is called again each second, and the node withholds its word.
+     * It must also keep the application from storing more of these attachments afterwards. The node remembers how many listeners it
+     * has had, and confirms no erasure with fewer until {@link #declareLoss}.
      */
     public LedgerBuilder onErased(Consumer<AttachmentRecords.ErasureOrder> listener) {
-        onErased = onErased.andThen(listener);
+        onErased.add(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 

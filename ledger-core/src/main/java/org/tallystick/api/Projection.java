@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -29,6 +30,21 @@ public interface Projection extends LedgerService {
             return "The database is " + blocks + " blocks and " + time.toSeconds() + " s behind. "
                     + problem.map(text -> "Last error: " + text + ". ").orElse("")
                     + "The ledger goes on, and the lists catch up once the database keeps up.";
+        }
+    }
+
+    /**
+     * How far the copy has carried out erasures.
+     *
+     * @param height up to which it has this node's blocks, and no row derived from attachments that they erase is left or can
+     *     still be committed; -1 if it has no block of the node's present history. The node confirms no later erasure.
+     * @param places where it deletes such rows, in words for operators; another database must give other words. The node
+     *     remembers them, and confirms no erasure while an earlier one is missing.
+     */
+    record Erased(long height, Set<String> places) {
+        /** Copies the set. */
+        public Erased {
+            places = Set.copyOf(places);
         }
     }
 
@@ -112,11 +128,8 @@ public interface Projection extends LedgerService {
     /** How far the copy is behind. Never blocks. */
     Lag lag();
 
-    /**
-     * The height up to which the copy has this node's blocks, and has deleted the rows derived from attachments that they erase;
-     * -1 if it has no block of the node's present history. The node confirms no later erasure. May block to read the node's store.
-     */
-    long erasedUpTo();
+    /** How far erasures have been carried out. May block to read the node's store. */
+    Erased erased();
 
     /**
      * Reads rows. Blocks while the database works.

@@ -149,7 +149,7 @@ public final class AttachmentService implements LedgerAttachments {
         if (fault instanceof StoreLoss loss) {
             return "This node serves no attachments and gives no word for erasures: " + loss.advice() + ".";
         }
-        return fault instanceof KeyRing.Vanished
+        return fault instanceof KeyRing.Vanished || fault instanceof DerivedPlaces.OutOfReach
                 ? fault.getMessage()
                 : "This node cannot " + task + " attachments; see the log.";
     }

@@ -35,6 +35,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.Totals;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 
 /**
  * What a node does by itself, in rounds, each on a thread of its own: it erases, gives its word, keeps terms, and finds what
@@ -317,9 +318,21 @@ final class HolderDuties {
     /** The word is given only when the host and the projection have deleted what they derived. */
     void confirm() throws IOException {
         Cursors at = cursors;
+        Optional<Projection.Erased> projection =
+                node.ledger.service(Projection.class).map(Projection::erased);
+        long projected = projection.map(Projection.Erased::height).orElse(Long.MAX_VALUE);
+        Set<String> places = placesOfDerivedData(projection);
+        if (!node.store.derived().knows(places)) {
+            node.files.requireVolume();
+            node.store.derived().remember(places);
+        }
         for (long turn = at.told + 1; turn <= at.erased && at == cursors; turn++) {
-            options.onErased().accept(order(turn));
+            ErasureOrder order = order(turn);
+            options.onErased().forEach(listener -> listener.accept(order));
             at.told = turn;
+        }
+        if (projected >= 0) { // before that, the projection does not know its database
+            node.store.derived().requireAllIn(places);
         }
         if (duties.confirmed().isEmpty() || !node.isCurrent()) {
             return;
@@ -329,10 +342,6 @@ final class HolderDuties {
         if (upTo >= last) {
             return;
         }
-        long projected = node.ledger
-                .service(Projection.class)
-                .map(Projection::erasedUpTo)
-                .orElse(Long.MAX_VALUE);
         boolean named = false;
         while (upTo < last) {
             ErasureOrder next = order(upTo + 1);
@@ -350,6 +359,15 @@ final class HolderDuties {
             call(new Confirm(upTo));
         }
         at.looked = upTo;
+    }
+
+    private Set<String> placesOfDerivedData(Optional<Projection.Erased> projection) {
+        Set<String> places = new TreeSet<>();
+        projection.ifPresent(erased -> erased.places().forEach(place -> places.add(SafeText.line(place))));
+        for (int number = 1; number <= options.onErased().size(); number++) {
+            places.add("listener " + number + " of onErased");
+        }
+        return places;
     }
 
     private boolean mayExpire(String organisation) throws IOException {

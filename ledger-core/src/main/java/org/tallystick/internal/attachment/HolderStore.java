@@ -19,7 +19,7 @@ import org.tallystick.spi.storage.KeyVault;
  * root key names the index of the keys, the index has the store's label, and the ledger has the last label that the node has
  * signed. A {@link StoreWitness} covers what has happened since. Nothing is written while they disagree, unless the operator has declared the loss. For one thread at a time.
  */
-record HolderStore(SealedFiles files, ReadingLog log, Hash owner, Set<String> declaredLosses) {
+record HolderStore(SealedFiles files, ReadingLog log, DerivedPlaces derived, Hash owner, Set<String> declaredLosses) {
     /** The register, as far as a store deals with it. */
     interface Registry {
         /** Returns when the call is final; false if it reverted because the ledger has recorded another store. */
@@ -75,7 +75,12 @@ record HolderStore(SealedFiles files, ReadingLog log, Hash owner, Set<String> de
                     .throwUnlessIn(declaredLosses);
             log.restart();
         }
-        return new HolderStore(new SealedFiles(store, ring, witness, found), log, owner, declaredLosses);
+        DerivedPlaces derived = new DerivedPlaces(store, found, declaredLosses);
+        if (!derived.isStored() && !ring.label().isNone() && !ring.label().lossDeclared()) {
+            new StoreLoss("the file " + DerivedPlaces.FILE + " is missing", "derived " + label.mark())
+                    .throwUnlessIn(declaredLosses);
+        }
+        return new HolderStore(new SealedFiles(store, ring, witness, found), log, derived, owner, declaredLosses);
     }
 
     /**
@@ -98,6 +103,7 @@ record HolderStore(SealedFiles files, ReadingLog log, Hash owner, Set<String> de
     void advance(Registry registry, List<String> holdsFor) throws IOException {
         files.requirePresent();
         log.begin();
+        derived.begin();
         files.relabel(files.label().next(owner));
         checkIn(registry, holdsFor);
     }

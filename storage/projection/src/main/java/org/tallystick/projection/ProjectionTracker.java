@@ -4,8 +4,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,16 +41,18 @@ final class ProjectionTracker {
      * The outcome of a step.
      *
      * @param verified the last position that the node may rely on
+     * @param places the host's tables in which derived rows have been deleted up to that position
      * @param moved whether the database has moved, so that another step may follow at once
      * @param rejected the number of rejected rows by table
      */
     record Status(
             Mark verified,
+            Set<String> places,
             boolean moved,
             Optional<String> problem,
             Map<String, SqlTable> tables,
             Map<String, Long> rejected) {
-        static final Status UNKNOWN = new Status(Mark.NONE, false, Optional.empty(), Map.of(), Map.of());
+        static final Status UNKNOWN = new Status(Mark.NONE, Set.of(), false, Optional.empty(), Map.of(), Map.of());
     }
 
     ProjectionTracker(
@@ -56,12 +60,13 @@ final class ProjectionTracker {
             SqlSession sql,
             List<DerivedRows.Reference> references,
             BooleanSupplier cancelled,
-            LongSupplier nanoTime) {
+            LongSupplier nanoTime,
+            LongConsumer pauseMillis) {
         this.ledger = ledger;
         this.sql = sql;
         this.position = new SqlPosition(sql, ledger);
         this.writer = new SqlWriter(ledger, sql, position, cancelled);
-        this.derived = new DerivedRows(sql, position, references);
+        this.derived = new DerivedRows(sql, position, references, pauseMillis);
         this.nanoTime = nanoTime;
     }
 
@@ -75,7 +80,7 @@ final class ProjectionTracker {
         Mark stored = step.mark();
         long head = ledger.head().height();
         Optional<String> problem = Optional.empty();
-        if (stored.height() > head) {
+        if (stored.furthest() > head) {
             problem = whileAhead(step, head);
         } else if (position.isOnChain(stored)) {
             awaited = Optional.empty();
@@ -85,11 +90,17 @@ final class ProjectionTracker {
             problem = Optional.of("the database has another block " + stored.height()
                     + " than this node; it is rebuilt as soon as the node is in step with the validators");
         }
-        return new Status(verified, step.moved(), problem.or(() -> erasureProblem), writer.tables(), step.rejected());
+        return new Status(
+                verified,
+                derived.places(),
+                step.moved(),
+                problem.or(() -> erasureProblem),
+                writer.tables(),
+                step.rejected());
     }
 
     private Optional<String> whileAhead(SqlWriter.Step step, long head) throws SQLException {
-        if (awaited.isPresent() && awaited.get().height() <= head) {
+        if (awaited.isPresent() && awaited.get().furthest() <= head) {
             if (position.isOnChain(awaited.get())) {
                 verify(awaited.get(), step);
             }
@@ -103,7 +114,7 @@ final class ProjectionTracker {
             return Optional.empty();
         }
         verified = position.isOnChain(verified) ? verified : Mark.NONE;
-        return Optional.of("the database has block " + step.mark().height() + ", but this node only block " + head
+        return Optional.of("the database has block " + step.mark().furthest() + ", but this node only block " + head
                 + "; if the ledger has lost blocks, the database is rebuilt with the next block");
     }
 

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,9 +33,6 @@ final class RowWriter {
     private static final int MAX_BUFFERED_BYTES = 4 << 20;
     private static final int BYTES_PER_VALUE = 100;
     private static final int KEYS_PER_QUERY = 10_000;
-
-    /** Bad data, a constraint, a trigger's change, a check option, a limit such as an index's, and a raised exception. */
-    private static final Set<String> CLASSES_OF_ONE_ROW = Set.of("22", "23", "27", "44", "54", "P0");
 
     private final SqlSession sql;
     private final RejectedRows rejected;
@@ -185,8 +181,7 @@ final class RowWriter {
                 sql.batch("delete from " + table.name() + " where row_key = ?", values);
             }
         } catch (SQLException e) {
-            String state = Objects.requireNonNullElse(e.getSQLState(), "");
-            if (CLASSES_OF_ONE_ROW.stream().noneMatch(state::startsWith)) {
+            if (!SqlFaults.canBeOfOneRow(e)) {
                 throw e;
             }
             sql.connection().rollback(before);

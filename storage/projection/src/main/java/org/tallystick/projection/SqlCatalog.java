@@ -65,10 +65,7 @@ final class SqlCatalog {
     static Map<String, SqlTable> prepare(SqlSession sql, Collection<SchemaDecoder> schemas) throws SQLException {
         sql.begin();
         sql.requireUnicode();
-        if (sql.isPostgres()) { // several instances may start at once
-            sql.execute("select pg_advisory_xact_lock(?)", (long)
-                    sql.prefixed("names").hashCode());
-        }
+        sql.lockCatalog();
         SqlCatalog catalog = new SqlCatalog(sql);
         catalog.createOwnTables();
         catalog.readNames();

@@ -2,10 +2,28 @@ package org.tallystick.projection;
 
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** Describes failures for health, which is public. A driver's message can quote rows and addresses; it stands in the log. */
 final class SqlFaults {
+    /**
+     * The states of connection, transaction, rights, syntax, resources, locks, operator and storage. Those that begin with 9 or
+     * HY are H2's own.
+     */
+    private static final Pattern OF_THE_DATABASE =
+            Pattern.compile("(08|0A|25|26|28|3[BDF]|40|42|53|55|57|58|72|F0|9.|HY).*|XX00[12]|");
+
+    /** H2's states for a value that a function does not take, a trigger's exception, and a subquery with several rows. */
+    private static final Pattern OF_A_ROW_IN_H2 = Pattern.compile("900(03|04|08|14|44|53|56)|90105");
+
     private SqlFaults() {}
+
+    /** Whether the values of one row can cause a failure. A trigger or function of the host can raise any state. */
+    static boolean canBeOfOneRow(SQLException fault) {
+        String state = Objects.requireNonNullElse(fault.getSQLState(), "");
+        return !OF_THE_DATABASE.matcher(state).matches()
+                || OF_A_ROW_IN_H2.matcher(state).matches();
+    }
 
     static String describe(Throwable fault) {
         if (!(fault instanceof SQLException sql)) {
@@ -36,7 +54,8 @@ final class SqlFaults {
         return switch (state) {
             case "42501", "3F000" ->
                 "access denied: the user needs a schema on its search path in which it may create tables, and all rights"
-                        + " on their rows";
+                        + " on their rows; on a table of derived rows also the right to add a trigger";
+            case "55P03", "HYT00" -> "a transaction of the host keeps a lock";
             case "25006" -> "the database is read-only: connect to the primary";
             case "42P05", "26000" -> "a pooler mixes up prepared statements: add prepareThreshold=0 to the URL";
             default -> "a statement failed";

@@ -35,6 +35,11 @@ final class SqlPosition {
     record Mark(long height, Hash hash, long events, long skipped, boolean soleValidator) {
         static final Mark NONE = new Mark(-1, Hash.ZERO, -1, 0, false);
 
+        /** The last block of tables or logs. The logs are further only while the tables must be filled. */
+        long furthest() {
+            return Math.max(height, events);
+        }
+
         Mark withState(long newHeight, Hash newHash) {
             return new Mark(newHeight, newHash, events, skipped, soleValidator);
         }
@@ -135,7 +140,7 @@ final class SqlPosition {
         if (last.isPresent() && isLost(last.get())) {
             return OptionalLong.of(lastCommonBelow(last.get().height()));
         }
-        boolean lost = mark.height() > head
+        boolean lost = mark.furthest() > head
                 ? mark.soleValidator() && isSoleValidator()
                 : mark.height() >= 0 && isLost(new LoggedBlock(mark.height(), mark.hash()));
         return lost ? OptionalLong.of(head) : OptionalLong.empty();

@@ -7,10 +7,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -108,10 +110,11 @@ public final class SqlProjection implements Projection {
     }
 
     /**
-     * The same, which also deletes the rows of one of the host's tables when their attachment is erased: with the order, at each
-     * start, and about once a minute for rows that came late. The node confirms an erasure only when they are gone.
+     * The same, which also deletes the rows of one of the host's tables when their attachment is erased. A trigger that it adds
+     * to the table rejects later ones, as a check constraint would. The node confirms an erasure only when the rows are gone, and the
+     * transactions that had written into the table have ended. It remembers the table, and confirms no erasure without it.
      *
-     * @param column has the commitment in hexadecimal
+     * @param column has the commitment as hexadecimal text, all in lower or all in upper case
      */
     public SqlProjection erasing(String table, String column) {
         if (!(table + " " + column).matches("[\\w.]+ \\w+")) {
@@ -126,7 +129,8 @@ public final class SqlProjection implements Projection {
 
     /**
      * Creates the tables of contracts now, without a node, so that a migration can add indexes, views and foreign keys to them.
-     * Otherwise the projection creates them once it runs. Blocks while the database works; may be repeated.
+     * Otherwise the projection creates them once it runs. Also adds the triggers of {@link #erasing} to the tables that exist.
+     * Blocks while the database works; may be repeated.
      *
      * @param contracts the host's own, each version, in any order; the built-in ones are included
      * @throws LedgerException when the database fails
@@ -148,6 +152,7 @@ public final class SqlProjection implements Projection {
         try (Connection connection = source.getConnection();
                 SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
             SqlCatalog.prepare(sql, schemas);
+            DerivedRows.prepare(sql, derived);
         } catch (SQLException e) {
             throw new LedgerException("the tables of the projection cannot be created: " + SqlFaults.describe(e), e);
         }
@@ -183,7 +188,13 @@ public final class SqlProjection implements Projection {
             try (Connection connection = source.getConnection()) {
                 writing = connection;
                 try (SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
-                    follow(new ProjectionTracker(ledger, sql, derived, () -> cancelled, runtime::nanoTime));
+                    follow(new ProjectionTracker(
+                            ledger,
+                            sql,
+                            derived,
+                            () -> cancelled,
+                            runtime::nanoTime,
+                            millis -> await(closing, millis)));
                 } finally {
                     writing = null;
                 }
@@ -193,7 +204,7 @@ public final class SqlProjection implements Projection {
                 if (!problem.equals(last.problem()) && !cancelled) {
                     LOG.warn("the projection waits for its database", SafeText.thrown(e));
                 }
-                status = new Status(last.verified(), false, problem, last.tables(), last.rejected());
+                status = new Status(last.verified(), last.places(), false, problem, last.tables(), last.rejected());
             }
         } while (!await(closing, PAUSES_WHEN_IDLE * PAUSE_MS));
         ended.countDown();
@@ -252,9 +263,12 @@ public final class SqlProjection implements Projection {
     }
 
     @Override
-    public long erasedUpTo() {
-        Mark mark = status.verified(); // it can outlast its history while the database fails
-        return ledger != null && SqlPosition.isOnChain(mark, ledger) ? mark.events() : -1;
+    public Erased erased() {
+        Status now = status;
+        Mark mark = now.verified(); // it can outlast its history while the database fails
+        Set<String> places = new HashSet<>(now.places());
+        derived.forEach(reference -> places.add(reference.describe())); // also if it is never reached
+        return new Erased(ledger != null && SqlPosition.isOnChain(mark, ledger) ? mark.events() : -1, places);
     }
 
     @Override

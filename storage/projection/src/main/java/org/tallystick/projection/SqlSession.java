@@ -37,6 +37,8 @@ final class SqlSession implements AutoCloseable {
     private final Connection connection;
     private final String prefix;
     private final boolean postgres;
+    private final boolean autoCommitBefore;
+    private final int networkTimeoutBefore;
 
     /** Reads the current row of a result. */
     @FunctionalInterface
@@ -53,6 +55,8 @@ final class SqlSession implements AutoCloseable {
         if (!postgres && !product.equals("H2")) {
             throw new SQLException("a projection needs PostgreSQL or H2, not " + product, MISMATCH);
         }
+        this.autoCommitBefore = connection.getAutoCommit();
+        this.networkTimeoutBefore = connection.getNetworkTimeout();
         connection.setAutoCommit(false);
         connection.setNetworkTimeout(Runnable::run, networkTimeoutMillis);
     }
@@ -95,6 +99,21 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
+    /** Begins a transaction that fails rather than waits long for the host's locks; H2 does so by itself. */
+    void beginBrief() throws SQLException {
+        begin();
+        if (postgres) {
+            execute("set local lock_timeout = '500ms'");
+        }
+    }
+
+    /** Keeps other instances from creating anything until the transaction ends; several may start at once. */
+    void lockCatalog() throws SQLException {
+        if (postgres) {
+            execute("select pg_advisory_xact_lock(?)", (long) prefixed("names").hashCode());
+        }
+    }
+
     void commit() throws SQLException {
         connection.commit();
     }
@@ -110,6 +129,27 @@ final class SqlSession implements AutoCloseable {
                 : "select 1 from information_schema.tables where table_schema = current_schema"
                         + " and (table_name = ? or lower(table_name) = ?)";
         return !query(sql, row -> true, name, name).isEmpty();
+    }
+
+    /** Whether a table of the host exists; its name may have a schema, and any case. */
+    boolean hasTable(String name) throws SQLException {
+        if (postgres) {
+            return exists(name);
+        }
+        String wanted = name.contains(".") ? name : connection.getSchema() + "." + name;
+        return !query(
+                        "select 1 from information_schema.tables where lower(table_schema || '.' || table_name) = ?",
+                        row -> true,
+                        wanted.toLowerCase(Locale.ROOT))
+                .isEmpty();
+    }
+
+    /** Whether a column has a type for text. H2 would compare others with a text too, and find nothing. */
+    boolean holdsText(String table, String column) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet none = statement.executeQuery("select " + column + " from " + table + " where false")) {
+            return none.getMetaData().getColumnClassName(1).equals(String.class.getName());
+        }
     }
 
     /** The names of a table's columns, in lower case. */
@@ -197,9 +237,11 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** Rolls back what is open, which a pool might commit. */
+    /** Rolls back what is open, which a pool might commit, and undoes its settings, which not every pool does. */
     @Override
     public void close() throws SQLException {
         connection.rollback();
+        connection.setAutoCommit(autoCommitBefore);
+        connection.setNetworkTimeout(Runnable::run, networkTimeoutBefore);
     }
 }

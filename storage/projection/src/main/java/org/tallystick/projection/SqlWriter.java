@@ -124,7 +124,7 @@ final class SqlWriter {
             // A node that is cut off from the validators may be the one with the lost blocks.
             return ledger.health().isRunning() ? writeEvents(rebuild(from, lastGood.getAsLong()), head) : from;
         }
-        if (from.height() > head) {
+        if (from.furthest() > head) {
             return from;
         }
         if (stepsUntilRetry-- <= 0) {

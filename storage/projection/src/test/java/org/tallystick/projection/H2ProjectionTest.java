@@ -1,13 +1,16 @@
 package org.tallystick.projection;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -15,11 +18,15 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.h2.util.ParserUtil;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.Retention;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
 
 class H2ProjectionTest extends ProjectionContract {
     @Override
-    DataSource source() {
+    public DataSource source() {
         return SqlProjection.embedded(directory).dataSource();
     }
 
@@ -81,17 +88,64 @@ class H2ProjectionTest extends ProjectionContract {
             AtomicReference<Ledger> history = new AtomicReference<>(lost);
             lists.start(following(history));
             await().atMost(PATIENCE)
-                    .until(() -> lists.erasedUpTo() == lost.head().height());
+                    .until(() -> lists.erased().height() == lost.head().height());
 
             sql("alter table children rename to hidden");
             history.set(present);
             await().atMost(PATIENCE)
                     .until(() -> sql("select 1 from ledger_grants_given").size() == 6);
-            assertThat(lists.erasedUpTo()).isEqualTo(-1);
+            assertThat(lists.erased().height()).isEqualTo(-1);
 
             sql("alter table hidden rename to children");
             await().atMost(PATIENCE)
-                    .until(() -> lists.erasedUpTo() == present.head().height());
+                    .until(() -> lists.erased().height() == present.head().height());
+        }
+    }
+
+    @Test
+    void aHolderThatLacksAnEarlierPlaceOfDerivedDataSignsOnlyAfterItsOperatorsWord() throws Exception {
+        InMemoryAttachments files = new InMemoryAttachments();
+        Supplier<LedgerBuilder> holder = () -> Town.node(directory).attachments(files, files);
+        SqlProjection other = SqlProjection.embedded(directory.resolve("other")).erasing("children", "bill");
+        sql("create table children (bill varchar)");
+        Town.sql(other.dataSource(), "create table children (bill varchar)");
+        Hash bill;
+        try (Ledger ledger = holder.get()
+                .onErased(order -> {})
+                .service(SqlProjection.into(source()).erasing("children", "bill"))
+                .open()) {
+            bill = deposit(ledger);
+            await().atMost(PATIENCE)
+                    .until(() -> new String(files.files.get("derived"), UTF_8).contains("in the database"));
+        }
+        try (Ledger ledger = holder.get().open()) {
+            Town.decide(ledger, new Erase(List.of(bill)));
+            awaitHealth(ledger, "through listener 1 of onErased and the table children (column bill) and");
+            assertThat(isConfirmed(ledger)).isFalse();
+        }
+        String code;
+        try (Ledger ledger = holder.get().onErased(order -> {}).service(other).open()) {
+            awaitHealth(ledger, "through the table children (column bill) in the database");
+            assertThat(isConfirmed(ledger)).isFalse();
+            code = ledger.health().describe().replaceAll("(?s).*declare-loss=(\\S+).*", "$1");
+        }
+        try (Ledger ledger = holder.get()
+                .onErased(order -> {})
+                .service(other.dataSource(other.dataSource()))
+                .declareLoss(code)
+                .open()) {
+            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+        }
+        files.files.remove("derived");
+        assertThatThrownBy(() -> holder.get().open()).hasMessageContaining("the file derived is missing");
+    }
+
+    @Test
+    void aConnectionGoesBackToItsPoolAsItCame() throws Exception {
+        try (Connection pooled = source().getConnection()) {
+            new SqlSession(pooled, "ledger_", 1_000).close();
+
+            assertThat(pooled.getAutoCommit()).isTrue();
         }
     }
 

@@ -59,8 +59,15 @@ class PostgresProjectionIT extends ProjectionContract {
     }
 
     @Override
-    PGSimpleDataSource source() {
+    public PGSimpleDataSource source() {
         return postgres.source("earnest", "town");
+    }
+
+    @Override
+    public String createChildren() {
+        return "create table children (name varchar, bill varchar collate \"nl-x-icu\") partition by hash (bill);"
+                + " create table some_children partition of children for values with (modulus 1, remainder 0);"
+                + " alter table some_children replica identity full";
     }
 
     @Override
@@ -109,15 +116,23 @@ class PostgresProjectionIT extends ProjectionContract {
         try (Ledger ledger =
                 Town.node(directory).service(SqlProjection.into(impatient)).open()) {
             inStep(ledger);
-            sql("create index on ledger_grants_given (note);"
-                    + " create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(0.5); return null; end';"
-                    + " create trigger slow after insert on ledger_grants_given_events execute function slow()");
+            sql(
+                    "create index on ledger_grants_given (note);"
+                            + " create function slow() returns trigger language plpgsql as 'begin perform pg_sleep(0.5); return null; end';"
+                            + " create trigger slow after insert on ledger_grants_given_events execute function slow();"
+                            + " create function picky() returns trigger language plpgsql"
+                            + " as 'begin case new.id when 1, 2 then return new; end case; end';"
+                            + " create trigger picky before insert on ledger_grants_given for each row execute function picky()");
 
-            Town.decide(ledger, Town.grant(1, 1, Base64.getEncoder().encodeToString(noise)), Town.grant(2, 1, ""));
+            Town.decide(
+                    ledger,
+                    Town.grant(1, 1, Base64.getEncoder().encodeToString(noise)),
+                    Town.grant(2, 1, ""),
+                    Town.grant(3, 1, ""));
 
             inStep(ledger);
             assertThat(sql("select id from ledger_grants_given")).containsExactly("2");
-            assertThat(sql("select sql_state from ledger_rejected")).containsExactly("54000");
+            assertThat(sql("select sql_state from ledger_rejected")).containsExactlyInAnyOrder("54000", "20000");
         }
     }
 

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,13 +52,11 @@ import org.tallystick.testkit.store.InMemoryAttachments;
 /** What holds in every database. */
 @Timeout(240)
 @SuppressWarnings("SameNameButDifferent") // two versions of a contract
-abstract class ProjectionContract {
+abstract class ProjectionContract implements DerivedRowsContract {
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
-
-    abstract DataSource source();
 
     Ledger open() {
         return Town.node(directory).service(SqlProjection.into(source())).open();
@@ -381,6 +378,7 @@ abstract class ProjectionContract {
             IntStream.rangeClosed(1, 4).forEach(order -> call(ledger, grant(order, 1, "lost")));
             inStep(ledger);
         }
+        sql("drop table ledger_token_balances"); // the position then keeps only the height of the logs
         sql("update ledger_position set sole_validator = false"); // as in a cluster, where the node may still catch up
         SqlProjection lists = SqlProjection.into(source());
         try (Ledger ledger = Town.node(restore(backup, genesis)).service(lists).open()) {

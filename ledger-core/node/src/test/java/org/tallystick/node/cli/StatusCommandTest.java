@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -35,8 +36,8 @@ class StatusCommandTest {
         }
 
         @Override
-        public long erasedUpTo() {
-            return -1;
+        public Erased erased() {
+            return new Erased(-1, Set.of());
         }
 
         @Override

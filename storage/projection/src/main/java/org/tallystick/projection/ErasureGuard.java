@@ -1,0 +1,42 @@
+package org.tallystick.projection;
+
+import java.sql.SQLException;
+import java.util.List;
+import org.tallystick.crypto.AesGcm;
+import org.tallystick.model.Bytes;
+import org.tallystick.projection.DerivedRows.Reference;
+
+/**
+ * A trigger on a table of the host that rejects the commitments in the table {@link #TABLE}. A transaction with an older snapshot
+ * cannot read a new row of that table, but it collides with its primary key; so there the trigger tries an insert, and undoes it.
+ * For one thread.
+ */
+interface ErasureGuard {
+    /** The table of erased commitments, without the prefix. */
+    String TABLE = "erased";
+
+    /** The message of a rejection. Its SQL state is that of a check constraint. */
+    String REJECTION = "the attachment has been erased, so no row may be derived from it";
+
+    /** Stands for any open transaction whose earlier id is not known. */
+    String PREPARED = "prepared";
+
+    static ErasureGuard of(SqlSession sql) {
+        return sql.isPostgres() ? new PostgresErasureGuard(sql) : new H2ErasureGuard(sql);
+    }
+
+    /** A random part for the name of a new trigger. It tells a table from one with the same name in another database. */
+    static String newId() {
+        return Bytes.wrap(AesGcm.random(8)).toHex();
+    }
+
+    /**
+     * Creates the trigger unless the table has it.
+     *
+     * @return a text that differs for any other table, also one that has replaced this one
+     */
+    String install(Reference reference) throws SQLException;
+
+    /** Identifies the open transactions that may have written into the table. Takes no lock, so the host never waits. */
+    List<String> openWriters(Reference reference) throws SQLException;
+}

@@ -1,0 +1,132 @@
+package org.tallystick.projection;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.h2.api.Trigger;
+import org.tallystick.model.Hash;
+import org.tallystick.projection.DerivedRows.Reference;
+
+/** The guard in H2. A trigger has no arguments there, so its name carries them: the erased commitments, the column, an id. */
+final class H2ErasureGuard implements ErasureGuard {
+    private static final String SEPARATOR = "|";
+    private static final String CHECK_VIOLATION = "23513";
+    private static final String UNIQUE_VIOLATION = "23505";
+
+    private final SqlSession sql;
+
+    H2ErasureGuard(SqlSession sql) {
+        this.sql = sql;
+    }
+
+    @Override
+    public String install(Reference reference) throws SQLException {
+        String erased = "\"" + sql.connection().getSchema() + "\"." + sql.prefixed(TABLE);
+        String stem = String.join(SEPARATOR, "guard", erased, reference.column().toLowerCase(Locale.ROOT), "");
+        String schema = schemaOf(reference);
+        Optional<String> existing = sql
+                .query(
+                        "select trigger_name from information_schema.triggers where upper(event_object_schema) = ?"
+                                + " and upper(event_object_table) = ? order by 1",
+                        row -> row.getString(1),
+                        schema.toUpperCase(Locale.ROOT),
+                        tableOf(reference))
+                .stream()
+                .filter(name -> name.startsWith(stem))
+                .findFirst();
+        String name = existing.orElseGet(() -> stem + ErasureGuard.newId());
+        if (existing.isEmpty()) {
+            String qualifier = reference.table().substring(0, reference.table().lastIndexOf('.') + 1);
+            sql.execute(
+                    "create trigger " + qualifier + "\"" + name.replace("\"", "\"\"") + "\" after insert, update on "
+                            + reference.table() + " for each row call '" + H2ErasureTrigger.class.getName() + "'");
+        }
+        return sql.connection().getCatalog() + ", id " + name.substring(stem.length());
+    }
+
+    @Override
+    public List<String> openWriters(Reference reference) throws SQLException {
+        return sql.query(
+                "select session_id from information_schema.locks where upper(table_schema) = ?"
+                        + " and upper(table_name) = ? and session_id <> session_id()",
+                row -> row.getString(1),
+                schemaOf(reference).toUpperCase(Locale.ROOT),
+                tableOf(reference));
+    }
+
+    private String schemaOf(Reference reference) throws SQLException {
+        String[] parts = reference.table().split("\\.", -1);
+        return parts.length > 1 ? parts[parts.length - 2] : sql.connection().getSchema();
+    }
+
+    private static String tableOf(Reference reference) {
+        return reference
+                .table()
+                .substring(reference.table().lastIndexOf('.') + 1)
+                .toUpperCase(Locale.ROOT);
+    }
+
+    /** Public only so that H2 can create it. Databases have this class's name, so it must not change. */
+    public static final class H2ErasureTrigger implements Trigger {
+        private String erased;
+        private int column = -1;
+
+        @Override
+        public void init(Connection connection, String schema, String trigger, String table, boolean before, int type)
+                throws SQLException {
+            String[] parts = trigger.split("\\" + SEPARATOR, -1); // while a table is altered, H2 adds to the first part
+            erased = parts[1];
+            try (PreparedStatement select =
+                    connection.prepareStatement("select ordinal_position from information_schema.columns"
+                            + " where table_schema = ? and table_name = ? and lower(column_name) = ?")) {
+                SqlSession.bind(select, List.of(schema, table, parts[2]));
+                try (ResultSet found = select.executeQuery()) {
+                    column = found.next() ? found.getInt(1) - 1 : -1;
+                }
+            }
+        }
+
+        @Override
+        public void fire(Connection connection, Object[] before, Object[] after) throws SQLException {
+            if (column >= 0
+                    && after[column] instanceof String value
+                    && value.strip().length() == 2 * Hash.SIZE
+                    && isErased(connection, value.strip().toLowerCase(Locale.ROOT))) {
+                throw new SQLException(REJECTION, CHECK_VIOLATION, Integer.parseInt(CHECK_VIOLATION));
+            }
+        }
+
+        private boolean isErased(Connection connection, String commitment) throws SQLException {
+            if (connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED) {
+                try (PreparedStatement select =
+                        connection.prepareStatement("select 1 from " + erased + " where commitment = ?")) {
+                    select.setString(1, commitment);
+                    try (ResultSet found = select.executeQuery()) {
+                        return found.next();
+                    }
+                }
+            }
+            try {
+                update(connection, "insert into " + erased + " values (?)", commitment);
+            } catch (SQLException e) {
+                if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
+                    return true;
+                }
+                throw e;
+            }
+            update(connection, "delete from " + erased + " where commitment = ?", commitment);
+            return false;
+        }
+
+        private static void update(Connection connection, String statement, String commitment) throws SQLException {
+            try (PreparedStatement update = connection.prepareStatement(statement)) {
+                update.setString(1, commitment);
+                update.executeUpdate();
+            }
+        }
+    }
+}
