@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import java.lang.reflect.Method;
+import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.util.ClassUtils;
@@ -36,6 +37,16 @@ final class HostBeans {
         return isA(source, TRANSACTION_AWARE)
                 ? dataSource(source, "getTargetDataSource").orElse(source)
                 : source;
+    }
+
+    /** The same if that proxy is inside other wrappers, such as one that logs statements. These are left out with it. */
+    static DataSource withoutInnerTransactionProxy(DataSource source) {
+        try {
+            Class<?> proxy = ClassUtils.forName(TRANSACTION_AWARE, HostBeans.class.getClassLoader());
+            return source.isWrapperFor(proxy) ? withoutTransactionProxy((DataSource) source.unwrap(proxy)) : source;
+        } catch (ClassNotFoundException | SQLException | RuntimeException e) {
+            return source; // the host has no such proxy, or its data source cannot tell, as one that routes
+        }
     }
 
     private static Optional<DataSource> dataSource(Object bean, String getterName) {

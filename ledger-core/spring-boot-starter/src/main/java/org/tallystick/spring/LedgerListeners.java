@@ -28,6 +28,7 @@ final class LedgerListeners implements SmartLifecycle {
     private final ConfigurableListableBeanFactory beans;
     private final Ledger ledger;
     private final ListenerWarnings warnings;
+    private final FactoryProducts products;
     private final Map<Class<?>, Boolean> listening = new ConcurrentHashMap<>(); // a bean may be made for each request
     private volatile Run run;
 
@@ -65,7 +66,9 @@ final class LedgerListeners implements SmartLifecycle {
         }
     }
 
-    LedgerListeners(ConfigurableListableBeanFactory beans, Ledger ledger, ListenerWarnings warnings) {
+    LedgerListeners(
+            ConfigurableListableBeanFactory beans, Ledger ledger, ListenerWarnings warnings, FactoryProducts products) {
+        this.products = products;
         this.beans = beans;
         this.ledger = ledger;
         this.warnings = warnings;
@@ -108,6 +111,10 @@ final class LedgerListeners implements SmartLifecycle {
 
     private Class<?> typeOf(String name) {
         Object created = beans.getSingleton(name);
+        Optional<Class<?>> product = products.classOf(name);
+        if (product.isPresent()) {
+            return product.get();
+        }
         return AopUtils.isAopProxy(created)
                 ? AopProxyUtils.ultimateTargetClass(created)
                 : AutoProxyUtils.determineTargetClass(beans, name);
@@ -121,8 +128,14 @@ final class LedgerListeners implements SmartLifecycle {
 
     private boolean hasListeners(Class<?> type) {
         return type != null
-                && !type.getName().startsWith("org.springframework.")
+                && !isOfSpring(type)
                 && listening.computeIfAbsent(type, unused -> !listenersOf(type).isEmpty());
+    }
+
+    /** Spring's samples, and applications that began as one, have components in its packages. */
+    private static boolean isOfSpring(Class<?> type) {
+        return type.getName().startsWith("org.springframework.")
+                && !type.getName().startsWith("org.springframework.samples.");
     }
 
     private static Map<Method, LedgerEventListener> listenersOf(Class<?> type) {

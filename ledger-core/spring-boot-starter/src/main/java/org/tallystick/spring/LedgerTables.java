@@ -14,6 +14,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
 import org.tallystick.projection.SqlProjection;
 
 /** The application's projection, whose tables {@link MigrationHooks} creates before the node opens. */
@@ -43,6 +44,10 @@ final class LedgerTables {
         }
         SqlProjection bean = own.getIfAvailable();
         if (bean != null) {
+            if (!HostBeans.withoutInnerTransactionProxy(bean.dataSource()).equals(bean.dataSource())) {
+                throw new SettingException("give the SqlProjection the target of the TransactionAwareDataSourceProxy:"
+                        + " through the proxy, reading a list would roll back the caller's transaction");
+            }
             return Optional.of(bean);
         } else if (databases.stream().findAny().isEmpty() && !settings.given().containsKey(Setting.PROJECTION)) {
             return Optional.empty();
@@ -50,7 +55,7 @@ final class LedgerTables {
         DataSource database = databases.getIfUnique(() -> {
             throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
         });
-        return Optional.of(SqlProjection.into(HostBeans.withoutTransactionProxy(database)));
+        return Optional.of(SqlProjection.into(HostBeans.withoutInnerTransactionProxy(database)));
     }
 
     /**
@@ -76,6 +81,13 @@ final class LedgerTables {
                     .createTables(all);
         } catch (SQLException | LedgerException e) {
             LOG.warn("the ledger's tables cannot be created before the migrations", SafeText.thrown(e));
+        }
+    }
+
+    /** Adds the triggers of {@link SqlProjection#erasing} to tables that migrations have made; only their user may be able to. */
+    void afterMigrations(Optional<DataSource> migrations) {
+        if (settings.flag(Setting.PROJECTION) && own.getIfAvailable() != null) {
+            create(migrations);
         }
     }
 

@@ -42,6 +42,10 @@ final class ListenerMethod {
     /** Throws {@link SettingException} for a method that can never work as part of the listener with a name. */
     ListenerMethod(String name, Object bean, Method declared, ListenerPositions positions) {
         requireSynchronous(name, declared, AopProxyUtils.ultimateTargetClass(bean));
+        if (AopUtils.isAopProxy(bean) && !(bean instanceof Advised)) {
+            throw new SettingException(
+                    "do not make the proxy of the listener " + name + " opaque: its aspects could hide a failure");
+        }
         this.positions = positions;
         this.proxied = bean instanceof Advised;
         int unreachable = Modifier.PRIVATE | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
@@ -50,8 +54,23 @@ final class ListenerMethod {
                     + " must not be static, nor private or final in a bean with a proxy");
         }
         this.bean = bean instanceof Advised advised ? witnessed(advised) : bean;
-        this.method = AopUtils.selectInvocableMethod(declared, this.bean.getClass());
+        this.method = invocable(declared, this.bean);
         ReflectionUtils.makeAccessible(method);
+    }
+
+    /** A proxy of interfaces has the method of a generic interface, such as {@code Consumer}, only with erased types. */
+    private static Method invocable(Method declared, Object bean) {
+        if (AopUtils.isJdkDynamicProxy(bean)) {
+            for (Class<?> type : bean.getClass().getInterfaces()) {
+                for (Method exposed : type.getMethods()) {
+                    if (AopUtils.getMostSpecificMethod(exposed, declared.getDeclaringClass())
+                            .equals(declared)) {
+                        return exposed;
+                    }
+                }
+            }
+        }
+        return AopUtils.selectInvocableMethod(declared, bean.getClass());
     }
 
     /** The usual mistakes end the start; {@link #witness} finds all others when they happen. */
@@ -86,18 +105,19 @@ final class ListenerMethod {
         copy.setExposeProxy(original.isExposeProxy());
         copy.setPreFiltered(original.isPreFiltered());
         copy.addAdvisors(original.getAdvisors());
-        if (AopProxyUtils.getSingletonTarget(original) instanceof Advised inner) {
-            copy.setTarget(witnessed(inner));
-        } else {
-            copy.setTargetSource(original.getTargetSource());
-            copy.addAdvice((MethodInterceptor) this::witness);
-        }
+        copy.setTargetSource(original.getTargetSource());
+        copy.addAdvice((MethodInterceptor) this::witness);
         return copy.getProxy(original.getClass().getClassLoader());
     }
 
     private Object witness(MethodInvocation invocation) throws Throwable {
         if (!invocation.getMethod().getName().equals(method.getName())) {
             return invocation.proceed(); // an aspect asks the bean something else
+        }
+        if (invocation.getThis() instanceof Advised inner) { // behind a scope it can differ from call to call
+            Object proxy = witnessed(inner);
+            Method ofProxy = invocable(invocation.getMethod(), proxy);
+            return AopUtils.invokeJoinpointUsingReflection(proxy, ofProxy, invocation.getArguments());
         }
         Call call = current;
         if (call == null

@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import java.util.Optional;
+import javax.sql.DataSource;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
@@ -34,6 +35,14 @@ final class MigrationHooks {
                 }
                 return bean;
             }
+
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (HostBeans.isA(bean, LIQUIBASE)) {
+                    context.getBean(LedgerTables.class).afterMigrations(HostBeans.dataSourceOf(bean));
+                }
+                return bean;
+            }
         };
     }
 
@@ -52,14 +61,14 @@ final class MigrationHooks {
     static class ForFlyway {
         @Bean
         Callback ledgerTablesCallback(LedgerTables tables) {
-            return new BeforeMigrate(tables);
+            return new AroundMigrate(tables);
         }
     }
 
-    private record BeforeMigrate(LedgerTables tables) implements Callback {
+    private record AroundMigrate(LedgerTables tables) implements Callback {
         @Override
         public boolean supports(Event event, Context context) {
-            return event == Event.BEFORE_MIGRATE;
+            return event == Event.BEFORE_MIGRATE || event == Event.AFTER_MIGRATE;
         }
 
         @Override
@@ -69,7 +78,13 @@ final class MigrationHooks {
 
         @Override
         public void handle(Event event, Context context) {
-            tables.create(Optional.ofNullable(context.getConfiguration().getDataSource()));
+            Optional<DataSource> migrations =
+                    Optional.ofNullable(context.getConfiguration().getDataSource());
+            if (event == Event.BEFORE_MIGRATE) {
+                tables.create(migrations);
+            } else {
+                tables.afterMigrations(migrations);
+            }
         }
 
         @Override

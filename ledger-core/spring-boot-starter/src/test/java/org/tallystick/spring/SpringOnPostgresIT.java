@@ -127,13 +127,16 @@ class SpringOnPostgresIT {
                 "alter database " + name + " owner to migrator;"
                         + " alter default privileges for role migrator grant select, insert, update, delete on tables to town");
         host(FlywayAutoConfiguration.class)
-                .withBean(SqlProjection.class, () -> SqlProjection.into(database))
+                .withBean(
+                        SqlProjection.class, () -> SqlProjection.into(database).erasing("letters", "bill"))
                 .withPropertyValues(
                         "spring.flyway.locations=classpath:migrations",
                         "spring.flyway.user=migrator",
                         "spring.flyway.password=" + postgres.source().getPassword())
                 .run(context -> {
                     assertIndexedAndProjected(context);
+                    assertThat(Town.sql(database, "select 1 from pg_trigger where tgrelid = 'letters'::regclass"))
+                            .hasSize(1);
                     assertThat(context.getBean(SqlProjection.class).lag().problem())
                             .isEmpty();
                 });

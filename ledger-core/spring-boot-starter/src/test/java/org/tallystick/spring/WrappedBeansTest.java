@@ -25,15 +25,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.framework.ProxyFactoryBean;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
@@ -46,6 +51,7 @@ import org.tallystick.api.Projection;
 import org.tallystick.contract.Contract;
 import org.tallystick.model.ContractId;
 import org.tallystick.node.SettingException;
+import org.tallystick.projection.SqlProjection;
 
 /** Whatever Spring wraps round a listener or a contract, no event is lost or handled twice. */
 @Timeout(240)
@@ -113,9 +119,11 @@ class WrappedBeansTest {
         }
     }
 
-    @Test
-    void aListThroughATransactionAwareProxyUndoesNothingOfItsCaller() {
-        DataSource proxy = new TransactionAwareDataSourceProxy(database);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aListThroughATransactionAwareProxyUndoesNothingOfItsCaller(boolean wrapped) {
+        DataSource aware = new TransactionAwareDataSourceProxy(database);
+        DataSource proxy = wrapped ? new DelegatingDataSource(aware) : aware;
         Hosts.inMemory()
                 .withBean(DataSource.class, () -> proxy)
                 .withBean(JdbcTemplate.class, proxy)
@@ -125,6 +133,13 @@ class WrappedBeansTest {
 
                     awaitNotes(database, 1L);
                 });
+    }
+
+    @Test
+    void aProjectionOfTheHostThatWouldEndItsCallersTransactionsEndsTheStart() {
+        Hosts.inMemory()
+                .withBean(SqlProjection.class, () -> SqlProjection.into(new TransactionAwareDataSourceProxy(database)))
+                .run(context -> assertThat(context).getFailure().hasRootCauseInstanceOf(SettingException.class));
     }
 
     enum Meddling {
@@ -196,6 +211,51 @@ class WrappedBeansTest {
 
                     awaitNotes(database, 1L);
                 });
+    }
+
+    /** Has two proxies, as with Spring Cloud's refresh scope: that of the scope, and behind it that of the aspects. */
+    static class Refreshed {
+        @Bean
+        @Scope(value = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
+        Clumsy clumsy(JdbcTemplate sql) {
+            return new Clumsy(sql);
+        }
+    }
+
+    @Test
+    void noAspectBehindAScopeHidesAFailure() {
+        host().withInitializer(context -> context.getBeanFactory().registerScope("refresh", new SimpleThreadScope()))
+                .withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class))
+                .withBean(Meddler.class, () -> new Meddler(Meddling.RETRIES, database))
+                .withUserConfiguration(Refreshed.class)
+                .run(context -> {
+                    ring(context, 1);
+
+                    awaitNotes(database, 1L);
+                });
+    }
+
+    static class Manufactured {
+        @Bean
+        ProxyFactoryBean product(JdbcTemplate sql) {
+            ProxyFactoryBean factory = new ProxyFactoryBean();
+            factory.setTarget(new Hidden().hidden(sql));
+            return factory;
+        }
+
+        @Bean
+        String user(BeanFactory beans) {
+            return beans.getBean("product").toString();
+        }
+    }
+
+    @Test
+    void theProductOfAFactoryBeanListens() {
+        host().withUserConfiguration(Manufactured.class).run(context -> {
+            ring(context, 1);
+
+            awaitNotes(database, -1L);
+        });
     }
 
     @Test
