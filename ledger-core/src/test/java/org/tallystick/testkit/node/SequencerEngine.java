@@ -25,7 +25,7 @@ public final class SequencerEngine implements ConsensusEngine {
         return "sequencer";
     }
 
-    /** So that a ledger with it may have governors; one node alone has nothing to change. */
+    /** So that a ledger with it may have governors. It ends epochs, and ignores who the validators are. */
     @Override
     public boolean supportsReconfiguration() {
         return true;
@@ -56,6 +56,7 @@ public final class SequencerEngine implements ConsensusEngine {
         private Hash head;
         private boolean building;
         private boolean news;
+        private boolean epochEnds;
         private long position;
 
         @Override
@@ -63,6 +64,8 @@ public final class SequencerEngine implements ConsensusEngine {
             if (event instanceof EngineEvent.Start start) {
                 head = start.headHash();
                 position = start.journal().size();
+                epochEnds = start.outlook().isEnding();
+                build(effects);
             } else if (event instanceof EngineEvent.PendingTransactions work) {
                 news |= work.readyTransactions() > 0; // remembered, as it may come while a block is under way
                 build(effects);
@@ -76,15 +79,16 @@ public final class SequencerEngine implements ConsensusEngine {
             } else if (event instanceof EngineEvent.Finalized done) {
                 building = false;
                 head = done.hash();
+                epochEnds = done.outlook().isEnding();
                 build(effects);
             }
         }
 
         private void build(Consumer<Effect> effects) {
-            if (news && !building) {
-                news = false;
+            if ((news || epochEnds) && !building) {
+                news &= epochEnds; // the last block of an epoch is empty, so the calls still wait
                 building = true;
-                effects.accept(new Effect.Build(1, head, Bytes.EMPTY, false));
+                effects.accept(new Effect.Build(1, head, Bytes.EMPTY, epochEnds));
             }
         }
 
