@@ -252,7 +252,8 @@ public final class LedgerBuilder {
     /**
      * A block that this node trusts, from {@link LedgerGovernance#checkpoint} of a node that you trust. A node below it
      * begins with a snapshot that the checkpoint proves, whatever {@link #snapshotSyncAbove} says, so validators and
-     * governors of earlier epochs cannot lead it onto a branch. Without this call a new node trusts the genesis.
+     * governors of earlier epochs cannot lead it onto a branch. Until then it takes no part in consensus. A store that
+     * contradicts the checkpoint does not open. Without this call a new node trusts the genesis.
      */
     public LedgerBuilder checkpoint(Checkpoint value) {
         checkpoint = Optional.of(value);

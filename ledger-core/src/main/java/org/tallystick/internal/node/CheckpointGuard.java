@@ -1,12 +1,16 @@
 package org.tallystick.internal.node;
 
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.api.Health.Failure;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -14,8 +18,8 @@ import org.tallystick.spi.storage.StorageException;
 
 /** Keeps a node from running on a chain that contradicts its operator's checkpoint. */
 record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifeCycle) {
-    /** Checks the checkpoint against the ledger, and against the stored block of its height if there is one. */
-    void requireFits(FinalChain chain, ConsensusEngine engine) {
+    /** Checks the checkpoint against the ledger, and against the stored chain if that has reached its height. */
+    void requireFits(Genesis genesis, FinalChain chain, ConsensusEngine engine) {
         Hash chainId = chain.head().header().chainId();
         if (!trusted.chainId().equals(chainId)) {
             throw new LedgerException("the checkpoint is of the ledger " + trusted.chainId() + ", not " + chainId);
@@ -30,9 +34,31 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifeCycle) {
             throw new LedgerException("block " + trusted.height() + " is " + stored + " in the store, but "
                     + trusted.block() + " by the checkpoint; if that is right, begin with an empty store");
         }
+        if (chain.head().height() >= trusted.height() && !hasTrustedEpoch(genesis, chain)) {
+            throw new LedgerException("the store has reached block " + trusted.height() + ", but not with the validators"
+                    + " and governors that epoch " + trusted.config().epoch() + " has by the checkpoint; if that is"
+                    + " right, begin with an empty store");
+        }
     }
 
-    /** Blocks have become final. Consensus may bring them, although the node downloads none below the checkpoint. */
+    /**
+     * Whether the stored chain leads through the checkpoint's configuration. A node that prunes, or began with a snapshot, lacks
+     * the checkpoint's block, but keeps all configurations. Former validators can end their branch with the real next
+     * configuration, so above the checkpoint a block must also have been made under it.
+     */
+    private boolean hasTrustedEpoch(Genesis genesis, FinalChain chain) {
+        LedgerConfig config = trusted.config();
+        BlockState head = chain.head();
+        if (head.outlook().config().epoch() == config.epoch()) {
+            boolean hasBlock = head.header().configHash().equals(ConfigCodec.hash(config));
+            return head.outlook().config().equals(config) && (hasBlock || head.height() == trusted.height());
+        } else if (config.epoch() == 0) {
+            return genesis.config().equals(config);
+        }
+        return chain.reader().config(config.epoch()).equals(Optional.of(config));
+    }
+
+    /** Blocks have become final. An engine may finalize blocks from its journal, although it hears no peer. */
     void finalized(List<BlockState> blocks) {
         for (BlockState block : blocks) {
             if (block.height() == trusted.height() && !block.hash().equals(trusted.block())) {

@@ -83,7 +83,7 @@ record HealthMonitor(
     }
 
     private boolean isBehind() {
-        return syncer.target() > chain.head().height() + BLOCKS_BEHIND;
+        return syncer.target() > chain.head().height() + BLOCKS_BEHIND || syncer.isBelowCheckpoint();
     }
 
     /** Whether the engine's thread is blocked, as by a disk that hangs; its status is outdated then. */
@@ -131,6 +131,9 @@ record HealthMonitor(
         }
         if (syncer.blocksRemoved()) {
             return new Health.Stalled(new StallReport.BlocksPrunedByPeers(height, syncer.target()));
+        }
+        if (syncer.isBelowCheckpoint() && outlet.peers().isEmpty()) {
+            return new Health.Stalled(new StallReport.NoPeers(outlet.attempts()));
         }
         if (isBehind()) {
             return new Health.CatchingUp(height, syncer.target());

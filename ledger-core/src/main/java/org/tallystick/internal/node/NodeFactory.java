@@ -175,16 +175,19 @@ public final class NodeFactory {
         List<Signer> keys = config.validatorKeys().stream()
                 .<Signer>map(key -> new PatientSigner(key, lifeCycle))
                 .toList();
+        EngineContext context = new EngineContext(chainId, inForce.validators(), inForce.parameters(), self, keys);
         driver = new ConsensusDriver(
-                config.engine()
-                        .create(new EngineContext(chainId, inForce.validators(), inForce.parameters(), self, keys)),
-                runtime,
-                lifeCycle);
+                new CheckpointGate(config.engine().create(context), checkpointHeight()), runtime, lifeCycle);
+    }
+
+    /** The height of the operator's checkpoint; 0 without one. */
+    private long checkpointHeight() {
+        return config.syncLimits().checkpoint().map(Checkpoint::height).orElse(0L);
     }
 
     private void admitTransactions() {
         Supplier<Parameters> settings = () -> chain.head().outlook().config().parameters();
-        permissioning = new NodePermissioning(genesis, chain);
+        permissioning = new NodePermissioning(genesis, chain, clock::now);
         Payers payers = new Payers(() -> contracts.reading(chain.head()), genesis.lists(MembersContract.ID));
         mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers);
         submissions = new PendingSubmissions();
@@ -236,12 +239,12 @@ public final class NodeFactory {
 
     private void guard(Checkpoint checkpoint) {
         CheckpointGuard guard = new CheckpointGuard(checkpoint, lifeCycle);
-        guard.requireFits(chain, config.engine());
+        guard.requireFits(genesis, chain, config.engine());
         committer.listen(step -> guard.finalized(step.blocks()));
     }
 
     private void synchronize() {
-        LongAccumulator known = new LongAccumulator(Math::max, 0);
+        LongAccumulator known = new LongAccumulator(Math::max, checkpointHeight()); // of final blocks
         recovery = new GovernanceRecovery(
                 genesis,
                 chain,

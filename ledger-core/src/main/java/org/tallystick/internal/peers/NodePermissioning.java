@@ -1,17 +1,14 @@
 package org.tallystick.internal.peers;
 
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.governance.OpenProposal;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.members.QuotaState;
@@ -19,25 +16,39 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 
 /**
  * Decides which nodes may connect. With the contract {@code members} they are those that it lists, and otherwise those that
  * the genesis admits, those of the validators in force, and those of new validators that the governors have approved, since
- * these must catch up first. Any thread asks, the ledger thread updates.
+ * these must catch up first. An approval counts from the end of its delay until its proposal expires. Any thread asks, the ledger thread updates.
  */
 public final class NodePermissioning {
     private final Genesis genesis;
     private final FinalChain chain;
+    private final LongSupplier now;
     private final boolean hasMembers;
     private volatile Set<NodeId> listed; // by the members contract, or else by the genesis
-    private volatile Set<NodeId> coming = Set.of();
+    private volatile Set<NodeId> scheduled = Set.of();
+    private volatile List<Invitation> invitations = List.of();
 
-    public NodePermissioning(Genesis genesis, FinalChain chain) {
+    /** The nodes that an approved proposal brings, and when it may run, in milliseconds since 1970-01-01T00:00Z. */
+    private record Invitation(Set<NodeId> nodes, long from, long until) {
+        boolean admits(NodeId node, LongSupplier clock) {
+            if (!nodes.contains(node)) {
+                return false;
+            }
+            long time = clock.getAsLong();
+            return from <= time && time <= until;
+        }
+    }
+
+    /** {@code now} is the ledger's clock, as an idle ledger has no block that shows a delay or a proposal to be over. */
+    public NodePermissioning(Genesis genesis, FinalChain chain, LongSupplier now) {
         this.genesis = genesis;
         this.chain = chain;
+        this.now = now;
         this.hasMembers = genesis.lists(MembersContract.ID);
         this.listed = Stream.concat(
                         genesis.nodes().stream(),
@@ -52,7 +63,8 @@ public final class NodePermissioning {
 
     /** Whether it is the node of a validator, or of one that is about to become one. */
     public boolean isOfValidator(NodeId node) {
-        return coming.contains(node)
+        return scheduled.contains(node)
+                || invitations.stream().anyMatch(invitation -> invitation.admits(node, now))
                 || chain.head().outlook().config().validators().indexOf(node).isPresent();
     }
 
@@ -66,7 +78,9 @@ public final class NodePermissioning {
                 .anyMatch(key -> key.key().space().equals(GovernanceContract.ID.name())
                         || (key.key().space().equals(MembersContract.ID.name())
                                 && !QuotaState.isUsage(key.key().key())));
-        if (touched) {
+        boolean endsEpoch = blocks.stream() // which voids proposals, without a change of the state
+                .anyMatch(block -> !block.header().configHash().equals(block.header().nextConfigHash()));
+        if (touched || endsEpoch) {
             refresh();
         }
     }
@@ -81,24 +95,20 @@ public final class NodePermissioning {
                     MembersState.directory(chain.head().of(MembersContract.ID)).nodes());
         }
         StateReader state = EpochConfigResolver.reader(chain.head());
-        Governance governance = GovernanceState.governance(state);
-        Set<NodeId> nodes = new HashSet<>();
-        for (OpenProposal open : GovernanceState.proposals(state)) {
-            if (open.isApproved(governance) && isAlive(open.proposal())) {
-                ConfigChanges.brought(open.proposal().changes()).forEach(validator -> nodes.add(validator.node()));
-            }
-        }
-        GovernanceState.scheduled(state)
-                .ifPresent(change ->
-                        change.config().validators().validators().forEach(validator -> nodes.add(validator.node())));
-        coming = Set.copyOf(nodes);
+        long epoch = chain.head().outlook().config().epoch();
+        scheduled = GovernanceState.scheduled(state)
+                .map(change -> nodesOf(change.config().validators().validators()))
+                .orElse(Set.of());
+        invitations = GovernanceState.proposals(state).stream()
+                .filter(open -> open.proposal().epoch() == epoch && open.runsFrom().isPresent())
+                .map(open -> new Invitation(
+                        nodesOf(ConfigChanges.brought(open.proposal().changes())),
+                        open.runsFrom().orElseThrow().toEpochMilli(),
+                        open.proposal().validUntil().toEpochMilli()))
+                .toList();
     }
 
-    /** A proposal that is void or expired no longer admits its nodes. */
-    private boolean isAlive(Proposal proposal) {
-        BlockState head = chain.head();
-        return proposal.isAlive(
-                head.outlook().config().epoch(),
-                Instant.ofEpochMilli(head.header().timestamp()));
+    private static Set<NodeId> nodesOf(List<Validator> validators) {
+        return validators.stream().map(Validator::node).collect(Collectors.toUnmodifiableSet());
     }
 }

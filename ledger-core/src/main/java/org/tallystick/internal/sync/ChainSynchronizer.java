@@ -178,6 +178,11 @@ public final class ChainSynchronizer {
         return Math.max(credible, tools.known().get());
     }
 
+    /** Whether the node has yet to reach its operator's checkpoint. */
+    public boolean isBelowCheckpoint() {
+        return trust.checkpointAhead().isPresent();
+    }
+
     /** Whether peers are far ahead, and none of them keeps the block that this node needs next. */
     public boolean blocksRemoved() {
         return blocksRemoved;
