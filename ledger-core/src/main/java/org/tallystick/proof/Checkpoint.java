@@ -6,6 +6,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -18,7 +19,8 @@ import org.tallystick.model.LedgerConfig;
  * @param chainId the ledger
  * @param height the block's height; 0 for a genesis
  * @param block the block's hash; {@link Hash#ZERO} when only the genesis is known
- * @param config the configuration in force at the block, or after it if it is the last of its epoch
+ * @param config the configuration in force at the block. For the last block of an epoch a node gives the next one; a light
+ *     client knows only the one that ends
  */
 public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig config) {
     private static final Bytes MAGIC = Bytes.utf8("tallystick/check");
@@ -37,6 +39,14 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
     /** The checkpoint of a genesis. */
     public static Checkpoint of(Genesis genesis) {
         return new Checkpoint(GenesisCodec.chainId(genesis), 0, Hash.ZERO, genesis.config());
+    }
+
+    /**
+     * SHA-256 of {@link #toBytes()}. Compare this with its source, not the block's hash: a forged checkpoint can name a real
+     * block beside other validators.
+     */
+    public Hash id() {
+        return Sha256.hash(toBytes());
     }
 
     /** The canonical encoding, to keep it in a file. */

@@ -90,7 +90,7 @@ final class PlainWords {
 
     private static String names(List<Custodian> holders) {
         return holders.stream()
-                .map(holder -> SafeText.line(holder.organisation()))
+                .map(holder -> SafeText.quote(holder.organisation()))
                 .collect(Collectors.joining(", "));
     }
 
@@ -106,7 +106,7 @@ final class PlainWords {
         lines.add("- Erasure order " + order.number() + " was given on " + order.at() + " " + by + ", for:");
         order.commitments().forEach(commitment -> lines.add("    " + commitment));
         receipt.words()
-                .forEach(one -> lines.add("- " + one.holder().organisation() + " (node "
+                .forEach(one -> lines.add("- " + SafeText.quote(one.holder().organisation()) + " (node "
                         + new NodeId(one.holder().node()).shortHex() + ") "
                         + one.word().map(word -> "signed on " + word.at() + ".").orElse("had not signed by that block.")
                         + one.loss()
@@ -213,7 +213,8 @@ final class PlainWords {
                             .collect(Collectors.joining(", "))
                     + ".");
         }
-        String anchor = trusted.height() == 0 ? "the genesis" : "the checkpoint at block " + trusted.height();
+        boolean fromGenesis = trusted.equals(Checkpoint.of(genesis));
+        String anchor = fromGenesis ? "the genesis" : "the checkpoint at block " + trusted.height();
         int attestedSteps = proof.steps().size() - verified.recoveries().size();
         if (attestedSteps > 0) {
             lines.add("The validators or their rules changed " + attestedSteps + " times since " + anchor
@@ -222,6 +223,15 @@ final class PlainWords {
         if (genesis.governance().isPresent()) {
             lines.add("This trusts the validators of " + anchor + " and their successors. If some have left since,"
                     + " check again with a recent --checkpoint.");
+        }
+        if (!fromGenesis) {
+            lines.add("All of this rests on the checkpoint with the id " + trusted.id() + ", of epoch "
+                    + trusted.config().epoch() + ". Take that id from a member that you trust, not from the proof's sender.");
+        }
+        BlockHeader attested = proof.attested();
+        if (!attested.nextConfigHash().equals(attested.configHash())) {
+            lines.add("Block " + attested.height() + " ends its epoch. A checkpoint saved from this proof still trusts the"
+                    + " validators and governors of that epoch.");
         }
         lines.add("The time is the one in the block, which the validators accepted as not more than seconds ahead.");
     }

@@ -99,6 +99,7 @@ public final class VerifyCommand implements Callable<Integer> {
     static int run(PrintWriter out, PrintWriter err, String... words) {
         return new CommandLine(new VerifyCommand())
                 .registerConverter(Hash.class, Hash::fromHex)
+                .setExpandAtFiles(false) // the sender names the proof, and could give options by a name with @
                 .setOut(out)
                 .setErr(err)
                 .execute(words);
@@ -138,7 +139,7 @@ public final class VerifyCommand implements Callable<Integer> {
             err.println(e.getMessage());
             return CANNOT_RUN;
         } catch (IOException e) {
-            err.println("A file cannot be read or written: " + e);
+            err.println("A file cannot be read or written: " + SafeText.line(e.toString()));
             return CANNOT_RUN;
         }
     }

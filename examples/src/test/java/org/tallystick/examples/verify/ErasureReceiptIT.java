@@ -48,7 +48,7 @@ class ErasureReceiptIT extends Holders {
         long order = erase(id);
         awaitMissing(order, "archive");
         assertThat(check(order, all -> all))
-                .contains("Still missing: archive.", "by the responsible organisation", id.toHex())
+                .contains("Still missing: \"archive\".", "by the responsible organisation", id.toHex())
                 .containsPattern("neighbour .* signed on")
                 .contains("Verdict: the erasure is NOT complete.");
         assertThat(check(order, all -> all.subList(0, 1))).doesNotContain("has signed");
@@ -64,7 +64,7 @@ class ErasureReceiptIT extends Holders {
         declareLossOfVault(ARCHIVE);
         awaitMissing(erase(lost));
         assertThat(check(1, all -> all))
-                .contains("A lost store may still have it, at: archive", "declared lost on")
+                .contains("A lost store may still have it, at: \"archive\"", "declared lost on")
                 .contains("Verdict: the erasure is NOT complete.")
                 .doesNotContain("Every organisation");
         setCallOffHours(48);

@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -79,11 +81,13 @@ class VerdictTest {
     }
 
     /** Checks the exit code, and that the output is plain and has one verdict, on its last line. Returns the output. */
-    private static String verify(Proof proof, int exitCode, String verdict) throws IOException {
+    private static String verify(Proof proof, int exitCode, String verdict, String... options) throws IOException {
         Path file = Files.write(directory.resolve("some.proof"), proof.toBytes().toArray());
         StringWriter out = new StringWriter();
         String genesis = directory.resolve("genesis.json").toString();
-        assertThat(Verify.run(new PrintWriter(out, true), file.toString(), "--genesis", genesis))
+        String[] words = Stream.concat(Stream.of(file.toString(), "--genesis", genesis), Stream.of(options))
+                .toArray(String[]::new);
+        assertThat(Verify.run(new PrintWriter(out, true), words))
                 .isEqualTo(exitCode);
         List<String> lines = out.toString().lines().toList();
         assertThat(lines).allMatch(line -> line.matches("[ -~]*"));
@@ -113,6 +117,25 @@ class VerdictTest {
         Proof stripped =
                 new Proof(reverted.steps(), reverted.attested(), reverted.certificate(), reverted.ancestor(), call);
         verify(stripped, 4, "does NOT show");
+    }
+
+    @Test
+    void aCheckpointIsNamedByItsIdAndNeverPassesForTheGenesis() throws IOException {
+        Checkpoint first = Checkpoint.of(ledger.genesis());
+        Checkpoint other = new Checkpoint(first.chainId(), 0, succeeded.attested().parent(), first.config());
+        Path checkpoint = Files.write(directory.resolve("checkpoint"), other.toBytes().toArray());
+
+        assertThat(verify(succeeded, 0, "SUCCEEDED", "--checkpoint", checkpoint.toString()))
+                .contains("rests on the checkpoint with the id " + other.id());
+    }
+
+    @Test
+    void theNameOfAProofBringsNoOptions() throws IOException {
+        Path options = Files.writeString(directory.resolve("options"), "--version");
+        String genesis = directory.resolve("genesis.json").toString();
+
+        assertThat(Verify.run(new PrintWriter(new StringWriter()), "@" + options, "--genesis", genesis))
+                .isEqualTo(3);
     }
 
     @Test

@@ -48,10 +48,10 @@ final class ContractCommands {
             ContractSchema.Operation operation = all.stream()
                     .filter(one -> words.size() > 1 && one.type().name().equalsIgnoreCase(words.get(1)))
                     .findFirst()
-                    .orElseThrow(() -> Exit.USAGE.because("name one of these:"
-                            + all.stream()
-                                    .map(one -> "\n  " + one.type().name() + usage("", one.type()))
-                                    .collect(Collectors.joining())));
+                    .orElseThrow(() -> Exit.USAGE.because("name one of these:",
+                            all.stream()
+                                    .map(one -> one.type().name() + usage("", one.type()))
+                                    .toList()));
             Map<String, String> given = new TreeMap<>();
             for (String word : words.subList(2, words.size())) {
                 String[] pair = word.split("=", 2);

@@ -5,9 +5,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.RevertedException;
@@ -52,8 +55,18 @@ enum Exit {
         }
     }
 
+    /** A failure of one line, whatever file names or texts of others the sentence repeats. */
     CommandFailure because(String sentence) {
-        return new CommandFailure(this, sentence);
+        return because(sentence, List.of());
+    }
+
+    /** The same, followed by an indented line for each item. */
+    CommandFailure because(String sentence, List<String> items) {
+        return new CommandFailure(
+                this,
+                Stream.concat(Stream.of(sentence), items.stream())
+                        .map(SafeText::line)
+                        .collect(Collectors.joining("\n  ")));
     }
 
     static CommandFailure of(Throwable fault) {

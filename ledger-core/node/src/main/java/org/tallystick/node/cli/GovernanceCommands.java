@@ -211,10 +211,16 @@ final class GovernanceCommands {
 
         @Override
         public Reply run(RunningNode node) {
+            if (id == null && (retract || oppose)) {
+                throw Exit.USAGE.because("give the id of the proposal; tallystick vote lists them");
+            }
             GovernanceStatus status = node.governance();
             StringJoiner text = new StringJoiner("\n\n").setEmptyValue("There is no open proposal.");
             List<Object> all = new ArrayList<>();
             for (OpenProposal open : status.open()) {
+                if (!open.proposal().isAlive(node.ledger().config().epoch(), node.ledger().now())) {
+                    continue;
+                }
                 Preview preview = node.ledger()
                         .governance()
                         .preview(open.proposal(), Locale.ENGLISH)

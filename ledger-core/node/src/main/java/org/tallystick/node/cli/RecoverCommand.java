@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -26,6 +25,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
@@ -94,13 +94,23 @@ final class RecoverCommand implements Remote {
         @CommandLine.Mixin
         private Signatures given;
 
-        private static String describe(Governance governance) {
-            return "\nGovernors: "
-                    + governance.governors().stream()
-                            .map(Governor::name)
-                            .sorted()
-                            .collect(Collectors.joining(", "))
-                    + "; a decision needs " + governance.threshold() + ".";
+        /** All that the signature gives authority to: the author of the file can put any key beside a known name. */
+        private static String describe(LedgerConfig next) {
+            StringBuilder text = new StringBuilder();
+            for (Validator validator : next.validators().validators()) {
+                text.append("\nValidator " + SafeText.quote(validator.name()) + ": key " + validator.key() + ", node "
+                        + validator.node());
+            }
+            next.governance().ifPresent(governance -> {
+                for (Governor governor : governance.governors()) {
+                    text.append("\nGovernor " + SafeText.quote(governor.name()) + ": account " + governor.account()
+                            + ", recovery key " + governor.recoveryKey());
+                }
+                text.append("\nOf these " + governance.governors().size() + " governors a decision needs "
+                        + governance.threshold() + " and a recovery " + governance.recoveryThreshold()
+                        + ". Decisions wait " + governance.delayMs() + " ms.");
+            });
+            return text + "\n" + next.parameters();
         }
 
         @Override
@@ -120,14 +130,7 @@ final class RecoverCommand implements Remote {
                     "Signed recovery " + id
                             + ".\nPass it on only if a governor whose node you trust was shown the same id."
                             + "\nIt goes on after block " + statement.height() + " " + statement.block() + " with:"
-                            + next.stream()
-                                    .map(one -> "\n" + one.name() + " " + one.key())
-                                    .collect(Collectors.joining())
-                            + statement
-                                    .config()
-                                    .governance()
-                                    .map(Cosign::describe)
-                                    .orElse(""),
+                            + describe(statement.config()),
                     "id",
                     id,
                     "height",
