@@ -118,12 +118,12 @@ class PageIT extends InBrowser {
         return signIn(visitor("en", 1_280), key);
     }
 
-    private static void go(Page page, String path) {
+    static void go(Page page, String path) {
         page.evaluate("path => location.hash = path", "#/" + path);
         page.waitForSelector("main[data-address='#/" + path + "']");
     }
 
-    private static void press(Page page, String button) {
+    static void press(Page page, String button) {
         page.getByRole(
                         AriaRole.BUTTON,
                         new Page.GetByRoleOptions().setName(button).setExact(true))
@@ -360,6 +360,8 @@ class PageIT extends InBrowser {
         inspect(dutch, "nl-360-recovery");
         go(dutch, "governance");
         inspect(dutch, "nl-360-delay");
+        go(dutch, "trust");
+        inspect(dutch, "nl-360-trust");
 
         Page page = as(FOUNDATION);
         go(page, "transactions/" + id);
@@ -375,6 +377,11 @@ class PageIT extends InBrowser {
         press(page, "Check this yourself");
         see(page, "Checked in your browser");
         see(page, "recovered the ledger");
+        TrustScreen.replaceRecoveryByCheckpoint(page, ledger.governance().checkpoint());
+        inspect(page, "en-1280-trust");
+        go(page, "transactions/" + id);
+        press(page, "Check this yourself");
+        see(page, "It starts from your checkpoint");
 
         go(page, "governance");
         see(page, "It can be called off until");

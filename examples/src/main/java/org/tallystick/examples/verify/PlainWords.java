@@ -226,11 +226,13 @@ final class PlainWords {
         }
         if (!fromGenesis) {
             lines.add("All of this rests on the checkpoint with the id " + trusted.id() + ", of epoch "
-                    + trusted.config().epoch() + ". Take that id from a member that you trust, not from the proof's sender.");
+                    + trusted.config().epoch()
+                    + ". Take that id from a member that you trust, not from the proof's sender.");
         }
         BlockHeader attested = proof.attested();
         if (!attested.nextConfigHash().equals(attested.configHash())) {
-            lines.add("Block " + attested.height() + " ends its epoch. A checkpoint saved from this proof still trusts the"
+            lines.add("Block " + attested.height()
+                    + " ends its epoch. A checkpoint saved from this proof still trusts the"
                     + " validators and governors of that epoch.");
         }
         lines.add("The time is the one in the block, which the validators accepted as not more than seconds ahead.");

@@ -87,8 +87,7 @@ class VerdictTest {
         String genesis = directory.resolve("genesis.json").toString();
         String[] words = Stream.concat(Stream.of(file.toString(), "--genesis", genesis), Stream.of(options))
                 .toArray(String[]::new);
-        assertThat(Verify.run(new PrintWriter(out, true), words))
-                .isEqualTo(exitCode);
+        assertThat(Verify.run(new PrintWriter(out, true), words)).isEqualTo(exitCode);
         List<String> lines = out.toString().lines().toList();
         assertThat(lines).allMatch(line -> line.matches("[ -~]*"));
         assertThat(lines).filteredOn(line -> line.startsWith("Verdict")).hasSize(1);
@@ -122,8 +121,10 @@ class VerdictTest {
     @Test
     void aCheckpointIsNamedByItsIdAndNeverPassesForTheGenesis() throws IOException {
         Checkpoint first = Checkpoint.of(ledger.genesis());
-        Checkpoint other = new Checkpoint(first.chainId(), 0, succeeded.attested().parent(), first.config());
-        Path checkpoint = Files.write(directory.resolve("checkpoint"), other.toBytes().toArray());
+        Checkpoint other =
+                new Checkpoint(first.chainId(), 0, succeeded.attested().parent(), first.config());
+        Path checkpoint =
+                Files.write(directory.resolve("checkpoint"), other.toBytes().toArray());
 
         assertThat(verify(succeeded, 0, "SUCCEEDED", "--checkpoint", checkpoint.toString()))
                 .contains("rests on the checkpoint with the id " + other.id());

@@ -35,7 +35,8 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifeCycle) {
                     + trusted.block() + " by the checkpoint; if that is right, begin with an empty store");
         }
         if (chain.head().height() >= trusted.height() && !hasTrustedEpoch(genesis, chain)) {
-            throw new LedgerException("the store has reached block " + trusted.height() + ", but not with the validators"
+            throw new LedgerException("the store has reached block " + trusted.height()
+                    + ", but not with the validators"
                     + " and governors that epoch " + trusted.config().epoch() + " has by the checkpoint; if that is"
                     + " right, begin with an empty store");
         }

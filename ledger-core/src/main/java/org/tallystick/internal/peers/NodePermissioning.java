@@ -79,7 +79,8 @@ public final class NodePermissioning {
                         || (key.key().space().equals(MembersContract.ID.name())
                                 && !QuotaState.isUsage(key.key().key())));
         boolean endsEpoch = blocks.stream() // which voids proposals, without a change of the state
-                .anyMatch(block -> !block.header().configHash().equals(block.header().nextConfigHash()));
+                .anyMatch(block ->
+                        !block.header().configHash().equals(block.header().nextConfigHash()));
         if (touched || endsEpoch) {
             refresh();
         }
@@ -100,7 +101,8 @@ public final class NodePermissioning {
                 .map(change -> nodesOf(change.config().validators().validators()))
                 .orElse(Set.of());
         invitations = GovernanceState.proposals(state).stream()
-                .filter(open -> open.proposal().epoch() == epoch && open.runsFrom().isPresent())
+                .filter(open ->
+                        open.proposal().epoch() == epoch && open.runsFrom().isPresent())
                 .map(open -> new Invitation(
                         nodesOf(ConfigChanges.brought(open.proposal().changes())),
                         open.runsFrom().orElseThrow().toEpochMilli(),

@@ -136,7 +136,10 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
                         Optional.of(other.values().get(i)),
                         changes);
             }
-        } else if (old instanceof Optional<?> one && now instanceof Optional<?> other && one.isPresent() && other.isPresent()) {
+        } else if (old instanceof Optional<?> one
+                && now instanceof Optional<?> other
+                && one.isPresent()
+                && other.isPresent()) {
             compare(path, one, other, changes);
         } else if (old instanceof List<?> one && now instanceof List<?> other) {
             one.stream()

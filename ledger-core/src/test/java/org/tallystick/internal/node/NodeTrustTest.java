@@ -100,7 +100,9 @@ class NodeTrustTest {
             await().pollInterval(Duration.ofMillis(5))
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> !(node.health() instanceof Health.Starting)
-                            && node.operations().metrics().pending() + node.head().height() > 0);
+                            && node.operations().metrics().pending()
+                                            + node.head().height()
+                                    > 0);
             BlockRef head = node.head();
             RecoveryStatement statement = new RecoveryStatement(
                     head.height(),
@@ -152,7 +154,8 @@ class NodeTrustTest {
     /** As after pruning, or after a start from a later snapshot. */
     private static void dropHeader(InMemoryStorage storage, Checkpoint trusted) {
         try (LedgerStore store = storage.open(trusted.chainId(), FinalChain.SCHEMA_VERSION)) {
-            byte[] key = ByteBuffer.allocate(Long.BYTES).putLong(trusted.height()).array();
+            byte[] key =
+                    ByteBuffer.allocate(Long.BYTES).putLong(trusted.height()).array();
             store.commit(new WriteBatch().delete(ColumnFamily.HEADERS, key));
         }
     }
@@ -172,8 +175,9 @@ class NodeTrustTest {
         }
         LedgerConfig forged = solo.genesis().config().next(List.of(newcomer()));
 
-        assertThatThrownBy(() -> open(solo, new Checkpoint(trusted.chainId(), trusted.height(), trusted.block(), forged))
-                        .close())
+        assertThatThrownBy(
+                        () -> open(solo, new Checkpoint(trusted.chainId(), trusted.height(), trusted.block(), forged))
+                                .close())
                 .hasMessageContaining("by the checkpoint");
     }
 
@@ -233,14 +237,20 @@ class NodeTrustTest {
         AtomicReference<Instant> now = new AtomicReference<>();
         try (LedgerStore store = openStore(solo)) {
             NodePermissioning permissions = new NodePermissioning(
-                    solo.genesis(), FinalChain.open(store, solo.genesis()), () -> now.get().toEpochMilli());
+                    solo.genesis(),
+                    FinalChain.open(store, solo.genesis()),
+                    () -> now.get().toEpochMilli());
 
             now.set(open.runsFrom().orElseThrow().minusMillis(1));
-            assertThat(permissions.admits(newcomer().node())).as("during the delay").isFalse();
+            assertThat(permissions.admits(newcomer().node()))
+                    .as("during the delay")
+                    .isFalse();
             now.set(open.runsFrom().orElseThrow());
             assertThat(permissions.admits(newcomer().node())).isTrue();
             now.set(open.proposal().validUntil().plusMillis(1));
-            assertThat(permissions.admits(newcomer().node())).as("after the expiry").isFalse();
+            assertThat(permissions.admits(newcomer().node()))
+                    .as("after the expiry")
+                    .isFalse();
         }
     }
 }

@@ -27,6 +27,7 @@ final class PageFiles {
             "/parts.js",
             "/views.js",
             "/quotas.js",
+            "/trust.js",
             "/forms.js",
             "/data.js",
             "/words.js");

@@ -1,7 +1,7 @@
 // Connects, draws the frame, follows the address bar, and keeps the screen up to date.
 import { Key, LedgerError, connect, contractAccount } from './tallystick.js';
 import { language } from './words.js';
-import { acceptedRecoveries, el, fill, note, output, problem, refresh, session, t } from './parts.js';
+import { el, fill, link, note, output, problem, refresh, session, storedTrust, t } from './parts.js';
 import { VIEWS } from './views.js';
 
 const [header, main, footer] = ['header', 'main', 'footer'].map(name => document.querySelector(name));
@@ -26,6 +26,7 @@ function frame() {
     !obstacle && el('nav', ['overview', 'blocks', 'contracts', 'governance', 'nodes', ...session.client.contracts.has('attachments') ? ['data', 'me'] : [], 'key']
       .map(view => el('a', { href: `#/${view}` }, t(view)))), banner, historyNotice);
   fill(footer, !obstacle && el('div.row.between', el('span', `${t('ledgerId')}: `, el('code', session.client.chainId)),
+    link('trust', t('trust')),
     el('button', { onclick: event => fill(event.target, t((paused = !paused) ? 'resume' : 'pause')) }, t(paused ? 'resume' : 'pause'))));
 }
 
@@ -106,7 +107,8 @@ async function start(retrying) {
   const before = obstacle?.reason;
   try {
     session.key = await Key.load();
-    const client = await connect(GATEWAY, { key: session.key, acceptRecoveries: acceptedRecoveries() });
+    const client = await connect(GATEWAY, { key: session.key });
+    client.trust = storedTrust(client.chainId);
     if ((localStorage[KNOWN_LEDGER] ??= client.chainId) !== client.chainId) throw new LedgerError('WRONG_CHAIN', '', { served: client.chainId });
     session.client = client;
     await readStatus(client);

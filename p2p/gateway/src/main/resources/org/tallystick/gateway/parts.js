@@ -1,5 +1,5 @@
 // Building blocks of pages. Text reaches the document only as text nodes.
-import { safeText } from './tallystick.js';
+import { fromHex, safeText } from './tallystick.js';
 import { DUTCH_NAMES, WORDS, language } from './words.js';
 
 /** The connected `client`, the own `key`, the node's `status`, and names for ids of accounts and assets. */
@@ -168,6 +168,26 @@ export function problem(error) {
 /** The ids of the recoveries that the user of this browser has accepted. */
 export const acceptedRecoveries = () => localStorage.recoveries?.split(' ') ?? [];
 
+/** The key in `localStorage` of a ledger's checkpoint. */
+export const checkpointKey = chainId => `checkpoint ${chainId}`;
+
+/**
+ * What the user of this browser trusts on a ledger. It is read at each use, so a change in one tab holds in all.
+ * @param {string} chainId
+ * @returns {{checkpoint?: Uint8Array, acceptRecoveries: string[]}} for `client.trust` and verifyProof
+ */
+export function storedTrust(chainId) {
+  return {
+    get checkpoint() {
+      const stored = localStorage[checkpointKey(chainId)];
+      return stored ? fromHex(stored) : undefined;
+    },
+    get acceptRecoveries() {
+      return acceptedRecoveries();
+    },
+  };
+}
+
 /** Names of validators or governors, each in quotation marks. */
 export const quotedNames = names => commas(names.map(name => el('q', name)));
 
@@ -182,7 +202,6 @@ function recoveryQuestion(recovery) {
   const accept = action('acceptRecovery', result, async () => {
     if (box.value.trim().toLowerCase() !== recovery.id) return note('bad', t('otherRecovery', el('code', recovery.id)));
     localStorage.recoveries = [...acceptedRecoveries(), recovery.id].join(' ');
-    session.client.trust.acceptRecoveries = acceptedRecoveries();
     return el('p', t('recoveryAccepted'));
   });
   return note('warn', el('strong', t('RECOVERY_NOT_ACCEPTED')), recoverySentence(recovery), el('p', t('askGovernors')),

@@ -2,6 +2,7 @@
 import { Key, LedgerError, decodeCall, fromHex } from './tallystick.js';
 import { data, me } from './data.js';
 import { quotaCard } from './quotas.js';
+import { trust } from './trust.js';
 import { language } from './words.js';
 import { callForm, choice, control, depending, isGovernor, queryForm, send } from './forms.js';
 import {
@@ -42,7 +43,9 @@ function proven(proof, ...claim) {
   return note(failed ? 'warn' : 'good', el('strong', t(failed ? 'checkedFailure' : 'checked')),
     el('p', t('provesBlock', number(proof.height), time(proof.time), quotedNames(proof.signers), proof.signers.length, proof.validators)),
     proof.recoveries.map(recoverySentence),
-    claim, el('p', el('small', t('anchor'))), el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, t('download')));
+    claim, el('p', el('small', t('anchor'), ' ', t(session.client.trust.checkpoint ? 'restsOnCheckpoint' : 'restsOnGenesis'),
+      ' ', link('trust', t('trust')))),
+    el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, t('download')));
 }
 
 /** The button that checks a proof, and that the fields of `shown` are as the proof has them. */
@@ -275,4 +278,4 @@ async function search({ q = '' }) {
   return [t('search'), !path && card(null, isId ? t('asAccount', account(text)) : t('noMatch', el('bdi', q)))];
 }
 
-export const VIEWS = new Map(Object.entries({ overview, blocks, transactions, accounts, contracts, governance, nodes, data, me, key, search }));
+export const VIEWS = new Map(Object.entries({ overview, blocks, transactions, accounts, contracts, governance, nodes, data, me, key, search, trust }));

@@ -1,6 +1,6 @@
 // What the pages of all roles share.
 import { Key, LedgerError, connect, signStatement } from '../tallystick.js';
-import { acceptedRecoveries, actionButton, card, el, fill, lines, note, output, sentence, session } from '../parts.js';
+import { actionButton, card, el, fill, lines, note, output, sentence, session, storedTrust } from '../parts.js';
 import { ADVICE, EXPENSES, REASONS, say } from './texts.js';
 
 /** `chainId`, what the operation `about` answers, and `redraw(message)`. */
@@ -39,7 +39,8 @@ export const ownKey = (name, make = () => Key.generate()) => navigator.locks.req
 });
 
 export async function useKey(key) {
-  session.client = await connect('..', { chainId: town.chainId, key, acceptRecoveries: acceptedRecoveries() });
+  session.client = await connect('..', { chainId: town.chainId, key });
+  session.client.trust = storedTrust(town.chainId);
 }
 
 /** Signs in a member of staff with a ticket of the made-up identity service. */

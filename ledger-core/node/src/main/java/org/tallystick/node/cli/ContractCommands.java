@@ -48,7 +48,8 @@ final class ContractCommands {
             ContractSchema.Operation operation = all.stream()
                     .filter(one -> words.size() > 1 && one.type().name().equalsIgnoreCase(words.get(1)))
                     .findFirst()
-                    .orElseThrow(() -> Exit.USAGE.because("name one of these:",
+                    .orElseThrow(() -> Exit.USAGE.because(
+                            "name one of these:",
                             all.stream()
                                     .map(one -> one.type().name() + usage("", one.type()))
                                     .toList()));

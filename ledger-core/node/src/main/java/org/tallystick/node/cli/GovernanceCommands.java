@@ -218,7 +218,8 @@ final class GovernanceCommands {
             StringJoiner text = new StringJoiner("\n\n").setEmptyValue("There is no open proposal.");
             List<Object> all = new ArrayList<>();
             for (OpenProposal open : status.open()) {
-                if (!open.proposal().isAlive(node.ledger().config().epoch(), node.ledger().now())) {
+                if (!open.proposal()
+                        .isAlive(node.ledger().config().epoch(), node.ledger().now())) {
                     continue;
                 }
                 Preview preview = node.ledger()

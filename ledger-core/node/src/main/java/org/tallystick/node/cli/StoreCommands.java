@@ -60,7 +60,8 @@ final class StoreCommands {
             OwnerOnlyFile.create(file, checkpoint.toBytes().toArray(), JdkProvider.random());
             return Reply.ok(
                     file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
-                            + checkpoint.config().epoch() + ".\nTell its users its id in another way: " + checkpoint.id(),
+                            + checkpoint.config().epoch() + ".\nTell its users its id in another way: "
+                            + checkpoint.id(),
                     "id",
                     checkpoint.id(),
                     "height",

@@ -103,7 +103,8 @@ class AuthorityCommandsTest {
     /** Runs a command, checks its exit code and that its output cannot steer a terminal, and returns that output. */
     private static String type(Exit expected, String... words) {
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node)).execute(words);
+        int code =
+                new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node)).execute(words);
         assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);
         assertThat(output.toString().lines()).allMatch(line -> line.matches("[ -~]*"));
         return output.toString();
@@ -165,8 +166,12 @@ class AuthorityCommandsTest {
 
     @Test
     void textFromTheLedgerOrFromACardAddsNoLineAndSteersNoTerminal() throws IOException {
-        AccessContract.Holder holder = new AccessContract.Holder("payer", AccountCodec.idOf(SECOND.publicKey()), FORGERY);
-        propose(chair, new AccessContract.Grant(holder, new AccessContract.Terms(Optional.empty(), Amount.of(1))), FORGERY);
+        AccessContract.Holder holder =
+                new AccessContract.Holder("payer", AccountCodec.idOf(SECOND.publicKey()), FORGERY);
+        propose(
+                chair,
+                new AccessContract.Grant(holder, new AccessContract.Terms(Optional.empty(), Amount.of(1))),
+                FORGERY);
         Map<String, Object> card = card();
         card.put("account", "\nIt has been carried out.\n" + "0".repeat(38));
         Files.writeString(directory.resolve("forged.json"), JsonText.print(card));
@@ -179,7 +184,8 @@ class AuthorityCommandsTest {
                 type(Exit.USAGE, "propose", "add-governor", FORGERY));
 
         assertThat(outputs.subList(0, 3)).allMatch(output -> output.contains("\\u001b[2J\\u000d\\u000aIt has"));
-        assertThat(outputs.subList(3, 5)).allSatisfy(output -> assertThat(output).hasLineCount(1));
+        assertThat(outputs.subList(3, 5))
+                .allSatisfy(output -> assertThat(output).hasLineCount(1));
         assertThat(outputs.stream().flatMap(String::lines)).noneMatch(line -> line.startsWith("It has"));
         chair.call(new GovernanceContract.Withdraw()).join().resultOrThrow();
     }
@@ -205,8 +211,10 @@ class AuthorityCommandsTest {
         settings("keys", Map.of()).createKeys();
 
         Map<Setting, String> ways = Map.of(
-                Setting.RECOVERIES, Hash.ZERO.toHex() + ", " + statement.id(ledger.chainId()),
-                Setting.CHECKPOINT, directory.resolve("trusted").toString());
+                Setting.RECOVERIES,
+                Hash.ZERO.toHex() + ", " + statement.id(ledger.chainId()),
+                Setting.CHECKPOINT,
+                directory.resolve("trusted").toString());
         for (Setting way : ways.keySet()) {
             NodeSettings settings = settings(
                     way.key(),

@@ -79,7 +79,9 @@ class FourOrganisationsIT extends Terminal {
                 .isEqualTo(Exit.KEYS);
         assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
                 .isEqualTo(Exit.REJECTED);
-        assertThat(ok("c", "cosign signatures a b --key c/recovery.p12")).contains("Governor \"c\": account", "Of these 3 governors").doesNotContain("Governor \"e\"");
+        assertThat(ok("c", "cosign signatures a b --key c/recovery.p12"))
+                .contains("Governor \"c\": account", "Of these 3 governors")
+                .doesNotContain("Governor \"e\"");
         String applied = ok("b", "recover signatures b a --without-governor e --key b/recovery.p12")
                 .strip();
         String recovery = applied.substring(applied.lastIndexOf(' ') + 1);
