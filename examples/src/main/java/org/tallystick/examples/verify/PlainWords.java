@@ -232,8 +232,8 @@ final class PlainWords {
         BlockHeader attested = proof.attested();
         if (!attested.nextConfigHash().equals(attested.configHash())) {
             lines.add("Block " + attested.height()
-                    + " ends its epoch. A checkpoint saved from this proof still trusts the"
-                    + " validators and governors of that epoch.");
+                    + " ends its epoch. A checkpoint saved from this proof still trusts the validators"
+                    + " and governors of that epoch.");
         }
         lines.add("The time is the one in the block, which the validators accepted as not more than seconds ahead.");
     }

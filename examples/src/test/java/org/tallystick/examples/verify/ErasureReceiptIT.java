@@ -49,7 +49,7 @@ class ErasureReceiptIT extends Holders {
         awaitMissing(order, "archive");
         assertThat(check(order, all -> all))
                 .contains("Still missing: \"archive\".", "by the responsible organisation", id.toHex())
-                .containsPattern("neighbour .* signed on")
+                .containsPattern("\"neighbour\" .* signed on")
                 .contains("Verdict: the erasure is NOT complete.");
         assertThat(check(order, all -> all.subList(0, 1))).doesNotContain("has signed");
         open(ARCHIVE);

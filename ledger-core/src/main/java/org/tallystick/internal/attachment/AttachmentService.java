@@ -49,6 +49,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.SafeText;
 import org.tallystick.proof.Disclosure;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.runtime.SystemRuntime;
@@ -171,7 +172,10 @@ public final class AttachmentService implements LedgerAttachments {
                     problems.remove(name);
                 } catch (IOException | RuntimeException | Error e) {
                     if (node.closing.getCount() > 0 && problems.put(name, problem(name, e)) == null) {
-                        LOG.warn("the task {} of the attachments failed, and is tried again each second", name, e);
+                        LOG.warn(
+                                "the task {} of the attachments failed, and is tried again each second",
+                                name,
+                                SafeText.thrown(e));
                     }
                 }
             }

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 
 /**
  * Attachments that wait for some work, in one queue for each organisation. Each queue has its own worker, so attachments that
@@ -157,7 +158,8 @@ final class PayerBacklog {
         try {
             return attempt.run(job);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("the work for the attachment {} failed, and is tried again", job.commitment(), e);
+            LOG.debug(
+                    "the work for the attachment {} failed, and is tried again", job.commitment(), SafeText.thrown(e));
             return false;
         }
     }

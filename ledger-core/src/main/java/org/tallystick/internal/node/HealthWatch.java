@@ -12,6 +12,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Watches the health of a node for the application, until the runtime is closed. */
@@ -32,7 +33,7 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays pauses, 
                 listener.accept(now);
             }
         } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
-            LOG.error("the health listener threw an exception", e);
+            LOG.error("the health listener threw an exception", SafeText.thrown(e));
         }
         Health seen = now;
         runtime.schedule(PACE, () -> callbacks.execute(() -> look(listener, seen)));
