@@ -10,6 +10,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimCluster;
@@ -26,8 +28,11 @@ class FaultsTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
+    @LongRun
     void eachFaultOfTheCatalogueIsOvercome() {
-        for (FaultType type : FaultCatalogue.types()) {
+        List<FaultType> types = List.copyOf(FaultCatalogue.types());
+        for (int i = 0; i < types.size(); i += RunLength.of(3, 1)) {
+            FaultType type = types.get(i);
             SimFault fault = new SimFault(type.usualOne(), 3, 0, SECOND / 2, 3, 7);
             assertGood(scenario(List.of(), 0, List.of(fault)), type.name());
         }

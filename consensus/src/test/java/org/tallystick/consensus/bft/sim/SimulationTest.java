@@ -164,8 +164,9 @@ class SimulationTest {
 
     /** Each of these has shown a fault once; as text, since what a seed gives changes with every new kind of fault. */
     @Test
+    @LongRun
     void theScenariosOfPastFaultsStayGood() {
-        for (String past : List.of(
+        List<String> scenarios = List.of(
                 MANY_STOPS_AND_DISORDER,
                 BLOCKS_HELD_THAT_NOBODY_TOOK_UP,
                 NEWCOMER_AWAY_FOR_AN_EPOCH,
@@ -174,7 +175,8 @@ class SimulationTest {
                 MANY_BLOCKS_NOTARIZED_AND_NONE_FINAL,
                 ONLY_ONE_KNOWS_WHO_GAVE_UP,
                 VERSION_MISSING_ABOVE_A_BLOCK_THAT_IS_NOT_FINAL,
-                REPAIRED_WHILE_IT_RUNS)) {
+                REPAIRED_WHILE_IT_RUNS);
+        for (String past : scenarios.subList(0, RunLength.of(3, scenarios.size()))) {
             SimRun.Result result = SimRun.play(ScenarioText.parse(past), SimCrypto.MOCK, SimRuns.nodes());
             assertThat(result.violations()).as(past).isEmpty();
         }
