@@ -7,6 +7,7 @@ import java.util.Optional;
  *
  * <p>To make a right end with its holder's membership, store {@code removals} with the right, and honour the right only
  * while the number is the same. The right then does not come back when the account is admitted again. Roles work this way.
+ * Do this only for an account that is admitted: a gatekeeper can admit and remove any other without its consent.
  *
  * @param organisation empty when the account is not admitted, and on a ledger without members
  * @param removals how often the account has been removed, alone or with its organisation

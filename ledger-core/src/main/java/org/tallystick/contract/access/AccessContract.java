@@ -81,8 +81,8 @@ public final class AccessContract extends RecordContract {
             @MaxBytes(64) String scope) {
         /** Rejects an empty role, and a scope with an empty name. */
         public Holder {
-            requireRoleName(role);
-            requireScope(scope);
+            RoleNames.requireRoleName(role);
+            RoleNames.requireScope(scope);
         }
     }
 
@@ -101,7 +101,7 @@ public final class AccessContract extends RecordContract {
         }
     }
 
-    /** Gives an account a role, or the one that it has other terms. The sender must have the admin role there. */
+    /** Gives a member a role or new terms, until its removal at most. The sender must have the admin role there. */
     @Label(
             in = "en",
             value =
@@ -119,6 +119,17 @@ public final class AccessContract extends RecordContract {
         }
     }
 
+    /** As {@link Grant}, to any account. The role ends with the sender's removal, and never with the holder's. */
+    @Label(
+            in = "en",
+            value =
+                    "Grant the guest {holder.account} the role {holder.role} in \"{holder.scope}\"; limit {terms.upTo}, end {terms.until}.")
+    @Label(
+            in = "nl",
+            value =
+                    "Geef de gast {holder.account} de rol {holder.role} in \"{holder.scope}\"; limiet {terms.upTo}, einde {terms.until}.")
+    public record GrantToGuest(Holder holder, Terms terms) implements Call<Void> {}
+
     /** Takes a role from an account. The sender must have the admin role there. */
     @Label(in = "en", value = "Revoke the role {holder.role} in \"{holder.scope}\" of {holder.account}.")
     @Label(in = "nl", value = "Trek de rol {holder.role} in \"{holder.scope}\" van {holder.account} in.")
@@ -135,8 +146,8 @@ public final class AccessContract extends RecordContract {
             @MaxBytes(32) String role, @MaxBytes(32) String admin) implements Call<Void> {
         /** Rejects empty names. */
         public SetAdminRole {
-            requireRoleName(role);
-            requireRoleName(admin);
+            RoleNames.requireRoleName(role);
+            RoleNames.requireRoleName(admin);
         }
     }
 
@@ -154,8 +165,8 @@ public final class AccessContract extends RecordContract {
             Instant at) implements Query<Void> {
         /** As for {@link Holder}. */
         public RequireRole {
-            requireRoleName(role);
-            requireScope(scope);
+            RoleNames.requireRoleName(role);
+            RoleNames.requireScope(scope);
         }
     }
 
@@ -239,6 +250,11 @@ public final class AccessContract extends RecordContract {
     public record NotOfOrganisation(
             AccountId account, @MaxBytes(64) String organisation) implements Reason {}
 
+    /** In a closed or hybrid network {@link Grant} is for admitted accounts. */
+    @Label(in = "en", value = "{account} is not admitted. Admit it first, or use GrantToGuest.")
+    @Label(in = "nl", value = "{account} is niet toegelaten. Laat het eerst toe, of gebruik GrantToGuest.")
+    public record HolderNotAdmitted(AccountId account) implements Reason {}
+
     /** What is to stop does not exist. */
     @Label(in = "en", value = "The ledger has no contract {contract} with a call \"{call}\".")
     @Label(in = "nl", value = "Het grootboek heeft geen contract {contract} met een aanroep \"{call}\".")
@@ -288,7 +304,8 @@ public final class AccessContract extends RecordContract {
     /** Without state of its own. */
     public AccessContract() {
         super(ID.name(), VERSION);
-        act(Grant.class, this::grant);
+        act(Grant.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), false));
+        act(GrantToGuest.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), true));
         act(Revoke.class, (revoke, context) -> {
             requireAdmin(context, revoke.holder(), Amount.ZERO, context.timestamp());
             remove(context, revoke.holder());
@@ -342,22 +359,22 @@ public final class AccessContract extends RecordContract {
         return Duration.ofMillis(stops(state, contract.name()).millisUntil(now));
     }
 
-    private void grant(Grant grant, CallContext context) throws ContractRevert {
-        Holder holder = grant.holder();
+    private void grant(CallContext context, Holder holder, Terms terms, boolean asGuest) throws ContractRevert {
+        require(!asGuest || !holder.role().equals(STOPPER), new NotOfOrganisation(holder.account(), holder.scope()));
         // The sender's own role must last as long, or it could outlive its end through the one that it grants.
-        Instant end = grant.terms().until().orElse(Instant.MAX);
+        Instant end = terms.until().orElse(Instant.MAX);
         Instant last = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
-        requireAdmin(context, holder, grant.terms().upTo(), last);
+        requireAdmin(context, holder, terms.upTo(), last);
         if (holder.role().equals(ROOT) || holder.role().equals(STOPPER)) {
             requireGovernors(context); // else one admin could outrun a revocation, or speak for two organisations
         }
         if (((SystemContext) context).hasCall(Genesis.MEMBERS_CONTRACT.name(), "")) {
-            boolean own = context.membership(holder.account()).organisation().equals(Optional.of(holder.scope()));
-            require(own || !holder.role().equals(STOPPER), new NotOfOrganisation(holder.account(), holder.scope()));
-            bases.put(context, holder, RoleBasis.of(context, holder.account()));
+            RoleBasis basis =
+                    asGuest ? RoleBasis.ofSponsor(context, context.sender()) : RoleBasis.ofMember(context, holder);
+            bases.put(context, holder, basis);
         }
-        holders.put(context, holder, grant.terms());
-        context.emit(new Granted(holder, grant.terms()));
+        holders.put(context, holder, terms);
+        context.emit(new Granted(holder, terms));
     }
 
     private boolean holds(StateReader state, Holder holder, Amount amount, Instant now) {
@@ -472,18 +489,6 @@ public final class AccessContract extends RecordContract {
                 throw new ContractRevert(new MissingRole(account, role, scope, amount));
             }
             covering = covering.substring(0, Math.max(covering.lastIndexOf('/'), 0));
-        }
-    }
-
-    private static void requireRoleName(String role) {
-        if (role.isEmpty()) {
-            throw new IllegalArgumentException("a role has a name");
-        }
-    }
-
-    private static void requireScope(String scope) {
-        if (scope.startsWith("/") || scope.endsWith("/") || scope.contains("//")) {
-            throw new IllegalArgumentException("a scope is names with one '/' between them, not \"" + scope + "\"");
         }
     }
 }

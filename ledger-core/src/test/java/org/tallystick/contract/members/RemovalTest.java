@@ -23,6 +23,7 @@ import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Grant;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Held;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.SetAdminRole;
@@ -125,6 +126,10 @@ class RemovalTest {
 
     private static Grant grant(String role, AccountId account, String scope) {
         return new Grant(new Holder(role, account, scope), Terms.UNLIMITED);
+    }
+
+    private static GrantToGuest invite(String role, AccountId account) {
+        return new GrantToGuest(new Holder(role, account, ""), Terms.UNLIMITED);
     }
 
     private boolean reads(AccountId account) {
@@ -234,8 +239,9 @@ class RemovalTest {
     }
 
     @Test
-    void rolesEndWithTheOrganisationEvenIfGrantedBeforeAdmission() throws ContractRevert {
-        decide(grant("reader", guest, ""), grant("gatekeeper", clerk, ""), new AdmitAccount("delft", guest));
+    void rolesEndWithTheOrganisationAndCannotBeGrantedBeforeAdmission() throws ContractRevert {
+        assertReverts("HolderNotAdmitted", () -> decide(grant("reader", guest, ""), new AdmitAccount("delft", guest)));
+        decide(new AdmitAccount("delft", guest), grant("reader", guest, ""), grant("gatekeeper", clerk, ""));
         assertThat(reads(guest)).isTrue();
 
         decide(new RemoveOrganisation("delft"));
@@ -248,7 +254,7 @@ class RemovalTest {
     @Test
     void aRoleParkedOnAFreshKeyEndsWithTheAccountThatGrantedIt() throws ContractRevert {
         decide(new SetAdminRole("reader", "chief"), grant("chief", clerk, ""));
-        bench.call(clerk, grant("reader", guest, ""));
+        bench.call(clerk, invite("reader", guest));
         bench.call(clerk, grant("reader", breda, ""));
         assertThat(reads(guest)).isTrue();
 
@@ -333,12 +339,32 @@ class RemovalTest {
     }
 
     @Test
-    void onlyAnAdmissionKeepsARoleFromOtherGatekeepers() throws ContractRevert {
-        decide(grant("gatekeeper", clerk, "delft"), grant("reader", guest, ""));
+    void noGatekeeperEndsAGuestsRoleByAdmittingAndRemovingIt() throws ContractRevert {
+        decide(grant("gatekeeper", clerk, "delft"), invite("reader", guest));
         bench.call(clerk, new AdmitAccount("delft", guest));
         bench.call(clerk, new RemoveAccount("delft", guest));
-        assertThat(reads(guest)).isFalse();
+        assertThat(reads(guest)).isTrue();
 
+        bench.call(clerk, new AdmitAccount("delft", guest));
+        decide(invite("reader", guest));
+        bench.call(clerk, new RemoveAccount("delft", guest));
+        assertThat(reads(guest)).as("admitted just before the grant").isTrue();
+    }
+
+    @Test
+    void noGatekeeperMakesARolePermanentByRemovingItsHolderJustBeforeTheGrant() throws ContractRevert {
+        decide(grant("gatekeeper", clerk, "delft"), new AdmitAccount("delft", guest));
+        bench.call(clerk, new RemoveAccount("delft", guest));
+
+        assertReverts("HolderNotAdmitted", () -> decide(grant("reader", guest, "")));
+        decide(new AdmitAccount("delft", guest), grant("reader", guest, ""));
+        decide(new RemoveOrganisation("delft"));
+        assertThat(reads(guest)).isFalse();
+    }
+
+    @Test
+    void noGatekeeperEndsTheRoleOfAnotherOrganisationsAccount() throws ContractRevert {
+        decide(grant("gatekeeper", clerk, "delft"));
         decide(new AdmitOrganisation("auditors"), new AdmitAccount("auditors", guest), grant("reader", guest, ""));
         assertReverts("OtherOrganisation", () -> bench.call(clerk, new AdmitAccount("delft", guest)));
         assertReverts("OtherOrganisation", () -> bench.call(clerk, new RemoveAccount("delft", guest)));
@@ -352,6 +378,8 @@ class RemovalTest {
         assertReverts("GovernorsOnly", () -> bench.call(clerk, grant("stopper", clerk, "delft")));
         assertReverts("NotOfOrganisation", () -> decide(grant("stopper", clerk, "invented")));
         assertReverts("NotOfOrganisation", () -> decide(grant("stopper", clerk, "breda")));
+        Call<?> asGuest = new GrantToGuest(new Holder("stopper", clerk, "breda"), Terms.UNLIMITED);
+        assertReverts("NotOfOrganisation", () -> decide(asGuest));
     }
 
     @Test

@@ -49,7 +49,7 @@ record CommonEndpoints(TownService town, TownNode node) {
     void signIn(AccountId caller, String ticket) {
         String role = node.identities().roleOf(ticket).orElseThrow(() -> new Refusal("NotSignedIn"));
         Instant until = town.now().plus(Duration.ofHours(12));
-        town.call(new AccessContract.Grant(
+        town.call(new AccessContract.GrantToGuest(
                 new AccessContract.Holder(role, caller, ""),
                 new AccessContract.Terms(Optional.of(until), Amount.ZERO)));
     }

@@ -37,7 +37,7 @@ class MistakesIT extends Terminal {
         fails("call counter Add times=1 --key other.p12", Exit.REJECTED, "not admitted");
         assertThat(ok(
                         "a",
-                        "propose call access Grant holder.role=reader holder.scope= terms.upTo=0 holder.account="
+                        "propose call access GrantToGuest holder.role=reader holder.scope= terms.upTo=0 holder.account="
                                 + stranger))
                 .contains("carried out");
         ok("a", "backup whole");
