@@ -15,6 +15,18 @@ tests:
       - {series: 'tallystick_gateway_certificate_warnings', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_projection_lag_seconds', values: '1+0x9 90+0x10'}
       - {series: 'tallystick_attachments_open_orders', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_quota_daily_bytes{organisation="assen"}', values: '100+0x20'}
+      - {series: 'tallystick_quota_daily_used_bytes{organisation="assen"}', values: '50+0x9 95+0x10'}
+      - {series: 'tallystick_quota_state_bytes{organisation="assen"}', values: '100+0x20'}
+      - {series: 'tallystick_quota_state_used_bytes{organisation="assen"}', values: '0+0x20'}
+      - {series: 'tallystick_quota_daily_bytes{organisation="breda"}', values: '100+0x20'}
+      - {series: 'tallystick_quota_daily_used_bytes{organisation="breda"}', values: '0+0x20'}
+      - {series: 'tallystick_quota_state_bytes{organisation="breda"}', values: '100+0x20'}
+      - {series: 'tallystick_quota_state_used_bytes{organisation="breda"}', values: '50+0x9 95+0x10'}
+      - {series: 'tallystick_quota_daily_bytes{organisation="cuijk"}', values: '0+0x20'}
+      - {series: 'tallystick_quota_daily_used_bytes{organisation="cuijk"}', values: '50+0x20'}
+      - {series: 'tallystick_quota_state_bytes{organisation="cuijk"}', values: '0+0x20'}
+      - {series: 'tallystick_quota_state_used_bytes{organisation="cuijk"}', values: '50+0x20'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 10m
@@ -37,5 +49,6 @@ tests:
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
           - {value: 1, labels: '{alertname="TallystickClockWrong"}'}
           - {value: 1, labels: '{alertname="TallystickCertificateAtRisk"}'}
+          - {value: 2, labels: '{alertname="TallystickQuotaNearlyUsed"}'}
           - {value: 1, labels: '{alertname="TallystickDatabaseBehind"}'}
           - {value: 1, labels: '{alertname="TallystickAttachmentsBehind"}'}

@@ -46,6 +46,13 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "The gateway's certificate has not been renewed", runbook: "operating.md#the-certificate-ends"}
+      - alert: TallystickQuotaNearlyUsed
+        # A quota of zero is a decision of the governors, and no reason for an alert.
+        expr: tallystick_quota_daily_used_bytes / (tallystick_quota_daily_bytes > 0) > 0.9
+          or tallystick_quota_state_used_bytes / (tallystick_quota_state_bytes > 0) > 0.9
+        for: 5m
+        labels: {severity: ticket}
+        annotations: {summary: "Organisation {{ $labels.organisation }} has used nine tenths of a quota", runbook: "operating.md#a-quota-runs-out"}
       - alert: TallystickDatabaseBehind
         expr: tallystick_projection_lag_seconds > 60
         for: 5m
