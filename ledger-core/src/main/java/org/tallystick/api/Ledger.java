@@ -51,9 +51,19 @@ public interface Ledger extends AutoCloseable {
     /**
      * Submits a transaction. The future completes when it is in a final block on this node's disk, when it is rejected, or
      * when this node cannot tell (see {@link SubmitResult.Indeterminate}). Submitting it again is harmless and gives the
-     * same outcome.
+     * same outcome. Use {@link #relay} for a transaction that another party has delivered.
      */
     CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
+
+    /**
+     * Submits a transaction that a client has delivered, and that may be forged or replayed; otherwise as {@link #submit}.
+     * Until its signatures are checked it waits in the client's queue, and takes no room of the sender that it names. A
+     * rejection puts a warning into health only if the payer is this node's organisation.
+     *
+     * @param client any name for the party that delivered it, such as its address. Each name gets its own turn, so a party
+     *     must not be able to choose its name; the caller limits how fast all clients together send
+     */
+    CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client);
 
     /** The status of a transaction on this node. Use it to resolve an indeterminate outcome. */
     CompletableFuture<TransactionStatus> status(Hash transactionId);

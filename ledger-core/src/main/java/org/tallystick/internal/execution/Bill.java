@@ -38,6 +38,14 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
         return 2_048 + 80L * validators;
     }
 
+    /**
+     * What a request for recovery pays in advance for the free objection that it allows: one with the most signatures, in a
+     * block of its own. Else an organisation could multiply its quota by objecting to its own requests.
+     */
+    static long ofObjection(int validators) {
+        return 4_096 + ofBlock(validators);
+    }
+
     /** The state that a transaction adds even if it fails. */
     static int laneGrowth(Transaction body) {
         return body.sequence() == 0 ? LANE_BYTES : 0;

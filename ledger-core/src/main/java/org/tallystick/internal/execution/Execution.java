@@ -159,7 +159,12 @@ public final class Execution {
             int validators = parent.outlook().config().validators().size();
             long overhead = Bill.OVERHEAD + (receipt.index() == 0 ? Bill.ofBlock(validators) : 0);
             long bytes = transaction.size() + overhead + sizeOf(receipt) + written;
-            bill.charge(block, keys, Math.max(bytes, meter.used()), Bill.laneGrowth(body) + (succeeded ? growth : 0));
+            long prepaid = succeeded && Payers.allowsObjection(body) ? Bill.ofObjection(validators) : 0;
+            bill.charge(
+                    block,
+                    keys,
+                    Math.max(bytes, meter.used()) + prepaid,
+                    Bill.laneGrowth(body) + (succeeded ? growth : 0));
         }
         return Optional.empty();
     }

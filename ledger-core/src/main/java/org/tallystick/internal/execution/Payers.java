@@ -13,6 +13,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -63,6 +64,8 @@ public final class Payers {
             AttachmentRecords.AnchorLog.class,
             AttachmentRecords.Expire.class);
 
+    private static final List<Bytes> RECOVERY_REQUEST = names(AccountsContract.Recover.class);
+
     /** The directory as it was last decoded, with the organisation of each node, and of each node's account. */
     private record Roster(Bytes encoded, int organisations, Map<NodeId, String> peers, Map<AccountId, String> nodes) {}
 
@@ -87,6 +90,11 @@ public final class Payers {
         return names.stream()
                 .anyMatch(name ->
                         call.size() >= name.size() && call.slice(0, name.size()).equals(name));
+    }
+
+    /** Whether the success of a transaction entitles an account to a free objection. */
+    static boolean allowsObjection(Transaction body) {
+        return body.contract().equals(AccountsContract.ID) && isOneOf(RECOVERY_REQUEST, body.call());
     }
 
     /** Whether the ledger has organisations, and so quotas. */
@@ -213,7 +221,8 @@ public final class Payers {
         }
         AccessContract.Veto veto =
                 call instanceof AccessContract.Stop stop ? stop.veto() : ((AccessContract.Resume) call).veto();
-        return hasRole(body.sender(), AccessContract.STOPPER, veto.organisation(), state, time)
+        boolean isSubScope = veto.organisation().contains("/"); // the role covers any number of them
+        return !isSubScope && hasRole(body.sender(), AccessContract.STOPPER, veto.organisation(), state, time)
                 ? Optional.of(new Payer(Purpose.STOP, veto.organisation(), Optional.empty()))
                 : Optional.empty();
     }

@@ -101,7 +101,7 @@ public final class Mempool {
             return new Admission.Known();
         }
         Transaction body = transaction.transaction().body();
-        Offer offer = judge(transaction, state, now);
+        Offer offer = judge(transaction, state, now, since);
         if (offer.rejection() != null) {
             return new Admission.Rejected(offer.rejection());
         }
@@ -115,9 +115,15 @@ public final class Mempool {
     }
 
     /** Whether {@link #add} would take a transaction if its signatures are good; far cheaper than checking those. */
-    synchronized boolean wouldAdd(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now) {
+    synchronized boolean wouldAdd(
+            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
         return !byId.containsKey(transaction.id())
-                && judge(transaction, head.get(), now).rejection() == null;
+                && judge(transaction, head.get(), now, since).rejection() == null;
+    }
+
+    /** Counts a transaction that {@link #wouldAdd} passed and {@link #add} rejected: a whole batch can race for one place. */
+    synchronized void verifiedInVain(Payer payer, AccountId sender) {
+        shares.leftUnpaid(payer, sender);
     }
 
     /** Either a rejection, or the lane that a transaction goes into and who pays for it; the other parts are null. */
@@ -127,7 +133,7 @@ public final class Mempool {
         }
     }
 
-    private Offer judge(EncodedTransaction transaction, StateReads state, long now) {
+    private Offer judge(EncodedTransaction transaction, StateReads state, long now, long since) {
         Transaction body = transaction.transaction().body();
         Optional<Violation> violation = rules.check(transaction.transaction(), state, now);
         long expected = body.sequence();
@@ -151,7 +157,8 @@ public final class Mempool {
         }
         Bill bill = payers.bill(body, transaction.size(), state, now);
         organisations = payers.organisations(state);
-        Optional<Rejection> noRoom = shares.check(transaction, bill, body.sequence() > lane.readyEnd(), organisations);
+        Optional<Rejection> noRoom =
+                shares.check(transaction, bill, body.sequence() > lane.readyEnd(), organisations, since);
         return new Offer(noRoom.orElse(null), lane, bill.payer());
     }
 
@@ -208,6 +215,7 @@ public final class Mempool {
                 Held own = lane.held.get(sequence);
                 if (own != null && !own.transaction.id().equals(transaction.id())) {
                     dropped.add(new Dropped(own.transaction, "another transaction took its sequence number", true));
+                    shares.leftUnpaid(own.payer(), own.body().sender());
                 }
                 lane.passed(sequence);
                 forget(own);
@@ -366,7 +374,7 @@ public final class Mempool {
         for (Held held : gone) {
             PendingLane.Key key = PendingLane.Key.of(held.transaction);
             lanes.get(key).remove(held.sequence());
-            forget(held);
+            forgetUnpaid(held);
             broken.add(key);
         }
         List<Dropped> dropped = new ArrayList<>();
@@ -376,7 +384,7 @@ public final class Mempool {
                     lane.held.tailMap(lane.readyEnd(), true).descendingMap().values())) {
                 if (shares.isOverParked(parked, organisations)) {
                     lane.remove(parked.sequence());
-                    forget(parked);
+                    forgetUnpaid(parked);
                     dropped.add(new Dropped(parked.transaction, NO_ROOM_TO_PARK, false));
                 }
             }
@@ -421,6 +429,11 @@ public final class Mempool {
             }
         }
         return late;
+    }
+
+    private void forgetUnpaid(Held gone) {
+        forget(gone);
+        shares.leftUnpaid(gone.payer(), gone.body().sender());
     }
 
     private void forget(Held gone) {

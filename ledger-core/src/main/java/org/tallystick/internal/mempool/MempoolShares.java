@@ -104,6 +104,7 @@ final class MempoolShares {
     private final Holdings ordinary = new Holdings(null);
     private final Holdings reserved = new Holdings(null);
     private final Map<Payer, Share> shares = new HashMap<>();
+    private final UnpaidPlaces unpaid = new UnpaidPlaces();
     private Payer latest;
     private long latestAt;
     private long activeOtherUntil = Long.MIN_VALUE;
@@ -119,8 +120,10 @@ final class MempoolShares {
      *
      * @param parked whether it would wait behind a gap
      * @param organisations how many the ledger has
+     * @param steady the present in milliseconds, on a clock that never jumps
      */
-    Optional<Rejection> check(EncodedTransaction transaction, Bill bill, boolean parked, int organisations) {
+    Optional<Rejection> check(
+            EncodedTransaction transaction, Bill bill, boolean parked, int organisations, long steady) {
         Transaction body = transaction.transaction().body();
         Payer payer = bill.payer();
         Share share = shares.containsKey(payer) ? shares.get(payer) : newShare(payer);
@@ -146,10 +149,38 @@ final class MempoolShares {
                     Reason.POOL_FULL,
                     "the node holds " + held.count() + " transactions" + whose() + " already; retry later");
         }
+        unpaid.advanceTo(steady);
+        if (!unpaid.isEmpty() && isRestUnpaid(share, body.sender(), ofSender.count())) {
+            return reject(
+                    Reason.POOL_FULL,
+                    "too many transactions of this sender or payer expired or were dropped lately; retry later");
+        }
         int max = maxPerSender(payer);
         return ofSender.count() < max
                 ? Optional.empty()
                 : reject(Reason.SENDER_LIMIT, "the node holds " + max + " transactions of this sender already");
+    }
+
+    /** Whether unpaid places take what is left of the sender's or the payer's room. A blameless sender keeps one place. */
+    private boolean isRestUnpaid(Share share, AccountId sender, int heldOfSender) {
+        Payer payer = share.payer();
+        long ofSender = unpaid.of(payer, sender);
+        if (ofSender > 0 && heldOfSender + ofSender >= maxPerSender(payer)) {
+            return true;
+        }
+        if (heldOfSender == 0 && unpaid.isBlameless(payer, sender)) {
+            return false;
+        }
+        long ofPayer = unpaid.of(payer);
+        int maxOfPayer = payer.isReserved() ? RESERVED.count() : room.count() / 2;
+        return ofPayer > 0 && share.held().count() + ofPayer >= maxOfPayer;
+    }
+
+    /** Keeps the place of a verified transaction that will not become final; see {@link UnpaidPlaces}. */
+    void leftUnpaid(Payer payer, AccountId sender) {
+        if (hasMembers) { // else the sender would take a fresh account
+            unpaid.add(payer, sender);
+        }
     }
 
     private int maxPerSender(Payer payer) {

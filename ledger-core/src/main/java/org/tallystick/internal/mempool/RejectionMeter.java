@@ -29,8 +29,12 @@ public final class RejectionMeter {
         this.nanoTime = nanoTime;
     }
 
-    synchronized void count(Reason reason, Payer payer) {
+    synchronized void count(Reason reason) {
         counts.merge(reason, 1L, Long::sum);
+    }
+
+    /** Puts a warning into health if the reason is a lack of room. */
+    synchronized void warn(Reason reason, Payer payer) {
         switch (reason) {
             case BUSY, POOL_FULL, SENDER_LIMIT -> note(overloaded, payer);
             case QUOTA_EXCEEDED -> note(overQuota, payer);

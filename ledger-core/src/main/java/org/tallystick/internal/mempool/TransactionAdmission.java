@@ -49,6 +49,13 @@ public final class TransactionAdmission {
     /** The one source of all nodes that are not admitted, of which a hybrid network has any number. */
     private static final Object STRANGERS = new Object();
 
+    /**
+     * The source of transactions that the application relays. Their signatures are not checked yet, so they wait at the cost
+     * of the client that delivered them, and not of the sender that they name. A client's reserved calls have their own line.
+     */
+    private record Client(String name, boolean reserved) {}
+
+    private final NodeId self;
     private final NodeRuntime runtime;
     private final LedgerClock clock;
     private final NodeLifecycle lifeCycle;
@@ -64,7 +71,7 @@ public final class TransactionAdmission {
     private final LoadShedder gate;
     private final Payers payers;
     private final RejectionMeter rejections;
-    /** By the payer that a transaction claims; only its signature shows whether the claim is true. */
+    /** By {@link Client}; for the application's own transactions, which are not forged, by payer. */
     private final Backlog ofApplication = new Backlog(16_384, 128L << 20);
     /** By the organisation of the peer. Separate, so that the application is served however busy peers are. */
     private final Backlog ofPeers = new Backlog(12_288, 48L << 20);
@@ -76,6 +83,7 @@ public final class TransactionAdmission {
     private long lastWarning;
 
     public TransactionAdmission(
+            NodeId self,
             NodeRuntime runtime,
             LedgerClock clock,
             NodeLifecycle lifeCycle,
@@ -90,6 +98,7 @@ public final class TransactionAdmission {
             LoadShedder gate,
             Payers payers,
             RejectionMeter rejections) {
+        this.self = self;
         this.runtime = runtime;
         this.clock = clock;
         this.lifeCycle = lifeCycle;
@@ -108,7 +117,8 @@ public final class TransactionAdmission {
         this.lastWarning = runtime.nanoTime() - 2_000_000_000;
     }
 
-    public CompletableFuture<SubmitResult> submit(SignedTransaction signed) {
+    /** Admits a transaction that the application relays for a client, or its own if {@code client} is empty. */
+    public CompletableFuture<SubmitResult> submit(SignedTransaction signed, Optional<String> client) {
         if (!(lifeCycle.phase() instanceof NodeLifecycle.Phase.Running)) {
             return rejected(new Rejection(Reason.NOT_RUNNING, "the node is not running: " + lifeCycle.phase()));
         }
@@ -118,29 +128,34 @@ public final class TransactionAdmission {
         } catch (StorageException e) {
             return rejected(new Rejection(Reason.NOT_RUNNING, "the node cannot read its store: " + e.getMessage()));
         }
-        if (isTooMuch(payer, signed.body().sender())) { // first, as it costs least
-            return busy(payer, "the node is overloaded: too many pending transactions; retry later");
+        Object source = client.isPresent() ? new Client(client.get(), payer.isReserved()) : payer;
+        AccountId sender = signed.body().sender();
+        if (isTooMuch(payer, sender, source)) { // first, as it costs least
+            if (source instanceof Client && isOwn(payer) && isTooMuch(payer, sender, payer)) {
+                rejections.warn(Reason.BUSY, payer); // the payer is overloaded, whatever this client has sent
+            }
+            return busy(source, "the node is overloaded: too many pending transactions; retry later");
         }
         EncodedTransaction transaction = TransactionCodec.encode(signed);
         Optional<Rejection> bad = checks.checkForm(transaction);
         if (bad.isPresent()) {
-            rejections.count(bad.get().reason(), payer);
+            rejections.count(bad.get().reason());
             return rejected(bad.get());
         }
         CompletableFuture<SubmitResult> future = new CompletableFuture<>();
-        if (!ofApplication.reserve(payer, transaction.size())) {
-            return busy(payer, "the node has too many transactions to check; retry later");
+        if (!ofApplication.reserve(source, transaction.size())) {
+            return busy(source, "the node has too many transactions to check; retry later");
         }
         if (!submissions.add(transaction.id(), signed.body().validUntil(), future)) {
-            ofApplication.release(payer, transaction.size());
-            return busy(payer, "too many submissions wait for their outcome; retry later");
+            ofApplication.release(source, transaction.size());
+            return busy(source, "too many submissions wait for their outcome; retry later");
         }
         CompletableFuture<Void> first = underWay.putIfAbsent(transaction.leaf(), new CompletableFuture<>());
-        SignatureBatcher.Entry own = own(transaction, payer, future, first == null);
+        SignatureBatcher.Entry own = own(transaction, payer, source, future, first == null);
         if (first == null) {
-            queue.addOwn(payer, own);
+            queue.addOwn(source, own);
         } else {
-            first.thenRun(() -> queue.addOwn(payer, own)); // and then it is found among the checked
+            first.thenRun(() -> queue.addOwn(source, own)); // and then it is found among the checked
         }
         return future;
     }
@@ -155,7 +170,7 @@ public final class TransactionAdmission {
      * ordered first, so a flood makes the node busy for the flooder alone. A sender within the node's share of the minimum
      * queue is never rejected: else one busy application could leave nothing to those of other nodes.
      */
-    private boolean isTooMuch(Payer payer, AccountId sender) {
+    private boolean isTooMuch(Payer payer, AccountId sender, Object source) {
         int validators = chain.head().outlook().config().validators().size();
         if (payer.isReserved() || submissions.size() < LoadShedder.FEW / validators) {
             return false;
@@ -165,7 +180,7 @@ public final class TransactionAdmission {
         if (waiting < LoadShedder.FEW) {
             return false;
         }
-        long ahead = Math.min(pending, mempool.ahead(payer, sender, ofApplication.count(payer)));
+        long ahead = Math.min(pending, mempool.ahead(payer, sender, ofApplication.count(source)));
         return gate.isTooMuch((int) (ahead * waiting / pending));
     }
 
@@ -173,8 +188,19 @@ public final class TransactionAdmission {
         gate.becameFinal(transactions);
     }
 
-    private CompletableFuture<SubmitResult> busy(Payer payer, String message) {
-        rejections.count(Reason.BUSY, payer);
+    /**
+     * Whether a payer is this node's organisation. Of relayed transactions, health warns only about those: else any member
+     * could keep a warning on the nodes of all others by sending more than its share.
+     */
+    private boolean isOwn(Payer payer) {
+        return !payers.hasMembers() || payer.organisation().equals(payers.lastKnownOrganisationOf(self));
+    }
+
+    private CompletableFuture<SubmitResult> busy(Object source, String message) {
+        rejections.count(Reason.BUSY);
+        if (source instanceof Payer payer) {
+            rejections.warn(Reason.BUSY, payer);
+        }
         return rejected(new Rejection(Reason.BUSY, message));
     }
 
@@ -182,18 +208,21 @@ public final class TransactionAdmission {
         return CompletableFuture.completedFuture(new SubmitResult.Rejected(rejection));
     }
 
-    private void admitOwn(EncodedTransaction transaction, Payer payer, CompletableFuture<SubmitResult> future) {
+    private void admitOwn(
+            EncodedTransaction transaction, Payer payer, Object source, CompletableFuture<SubmitResult> future) {
         Admission admission = admit(transaction);
         if (admission instanceof Admission.Rejected rejected) {
-            answer(transaction, payer, future, rejected.rejection());
+            if (!(source instanceof Client) || isOwn(payer)) {
+                rejections.warn(rejected.rejection().reason(), payer);
+            }
+            answer(transaction, future, rejected.rejection());
         } else if (admission instanceof Admission.Added) {
             spreader.fresh(transaction);
         }
     }
 
     /** A transaction that is rejected because it is final already has its outcome. */
-    private void answer(
-            EncodedTransaction transaction, Payer payer, CompletableFuture<SubmitResult> future, Rejection rejection) {
+    private void answer(EncodedTransaction transaction, CompletableFuture<SubmitResult> future, Rejection rejection) {
         Optional<Receipt> receipt = switch (rejection.reason()) {
             case SEQUENCE_USED, EXPIRED -> chain.reader().receipt(transaction.id());
             default -> Optional.empty();
@@ -201,7 +230,7 @@ public final class TransactionAdmission {
         if (receipt.isPresent()) {
             submissions.complete(receipt.get());
         } else {
-            rejections.count(rejection.reason(), payer);
+            rejections.count(rejection.reason());
             submissions.reject(transaction.id(), future, new SubmitResult.Rejected(rejection));
         }
     }
@@ -237,14 +266,18 @@ public final class TransactionAdmission {
             return Optional.empty();
         }
         boolean wanted = mempool.find(claimedId).isEmpty()
-                && (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now()))
+                && (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.steady()))
                 && checks.checkForm(transaction).isEmpty();
         return wanted ? Optional.of(transaction) : Optional.empty();
     }
 
     /** From the application, which gets the outcome. */
     private SignatureBatcher.Entry own(
-            EncodedTransaction transaction, Payer payer, CompletableFuture<SubmitResult> future, boolean isFirst) {
+            EncodedTransaction transaction,
+            Payer payer,
+            Object source,
+            CompletableFuture<SubmitResult> future,
+            boolean isFirst) {
         return new SignatureBatcher.Entry() {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
@@ -254,13 +287,9 @@ public final class TransactionAdmission {
             @Override
             public void judged(EncodedTransaction same, boolean good) {
                 if (good) {
-                    admitOwn(transaction, payer, future);
+                    admitOwn(transaction, payer, source, future);
                 } else {
-                    answer(
-                            transaction,
-                            payer,
-                            future,
-                            new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
+                    answer(transaction, future, new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
                 }
             }
 
@@ -269,7 +298,7 @@ public final class TransactionAdmission {
                 if (isFirst) { // of the copies that came at once
                     underWay.remove(transaction.leaf()).complete(null);
                 }
-                ofApplication.release(payer, transaction.size());
+                ofApplication.release(source, transaction.size());
             }
         };
     }
@@ -292,10 +321,10 @@ public final class TransactionAdmission {
 
             @Override
             public void judged(EncodedTransaction transaction, boolean good) {
-                if (!good) {
+                if (good) {
+                    admitForeign(from, transaction);
+                } else {
                     outlet.penalize(from, "a transaction with a bad signature");
-                } else if (admit(transaction) instanceof Admission.Added) {
-                    spreader.passOn(from, transaction);
                 }
             }
 
@@ -307,6 +336,17 @@ public final class TransactionAdmission {
                 ofPeers.release(source, payload.length);
             }
         };
+    }
+
+    private void admitForeign(NodeId from, EncodedTransaction transaction) {
+        Admission admission = admit(transaction);
+        if (admission instanceof Admission.Added) {
+            spreader.passOn(from, transaction);
+        } else if (admission instanceof Admission.Rejected rejected
+                && rejected.rejection().reason() != Reason.SEQUENCE_USED) { // that one a block may have overtaken
+            Transaction body = transaction.transaction().body();
+            mempool.verifiedInVain(payerOf(body), body.sender());
+        }
     }
 
     private Admission admit(EncodedTransaction transaction) {

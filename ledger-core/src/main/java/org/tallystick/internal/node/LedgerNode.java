@@ -123,16 +123,25 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public CompletableFuture<SubmitResult> submit(SignedTransaction transaction) {
+        return lanes.watch(transaction.body(), admit(transaction, Optional.empty()));
+    }
+
+    /** The lanes do not watch it: the rejection of a forged copy would free the lane of a call that is pending. */
+    @Override
+    public CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client) {
+        return admit(transaction, Optional.of(client));
+    }
+
+    private CompletableFuture<SubmitResult> admit(SignedTransaction transaction, Optional<String> client) {
         if (owner.isClosed()) {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
         NodeParts now = node();
-        CompletableFuture<SubmitResult> outcome = now.changes()
+        return now.changes()
                 .give(
-                        now.intake().submit(transaction),
+                        now.intake().submit(transaction, client),
                         (answer, reason) -> answer.complete(new SubmitResult.Indeterminate(
                                 TransactionCodec.id(transaction.body()), reason.getMessage())));
-        return lanes.watch(transaction.body(), outcome);
     }
 
     @Override

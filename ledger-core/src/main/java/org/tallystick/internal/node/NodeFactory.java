@@ -201,6 +201,7 @@ public final class NodeFactory {
         broadcaster = new TransactionBroadcaster(
                 self, runtime, chain, peers, id -> mempool.find(id).isPresent());
         admission = new TransactionAdmission(
+                self,
                 runtime,
                 clock,
                 lifeCycle,

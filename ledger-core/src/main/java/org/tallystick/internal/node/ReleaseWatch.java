@@ -146,7 +146,7 @@ final class ReleaseWatch {
                                 key,
                                 new RegistryContract.Announce(release, carries, supplies ? schema : Bytes.EMPTY));
                         return CompletableFuture.supplyAsync(() -> TransactionCodec.sign(body, List.of(key)), thread)
-                                .thenCompose(admission::submit)
+                                .thenCompose(signed -> admission.submit(signed, Optional.empty()))
                                 .thenApply(SubmitResult::resultOrThrow);
                     }
                 }

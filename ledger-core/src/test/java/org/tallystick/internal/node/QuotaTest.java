@@ -15,14 +15,17 @@ import static org.tallystick.internal.node.SharedLedger.stopBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
@@ -31,6 +34,8 @@ import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.accounts.AccountsContract.Keys;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
@@ -45,10 +50,12 @@ import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.internal.execution.Bill;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.SharedLedger.Shelf;
+import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;
 
 /** What an organisation can write is bounded, and the calls that control the ledger do not depend on it. */
@@ -130,6 +137,29 @@ class QuotaTest {
         assertThat(call(ASSEN, new Shelf.Browse(6_000))).isEqualTo("OK");
         assertThat(network.quotas(ASSEN).get(0).bytesUsed()).isGreaterThan(60_000);
         assertThat(call(ASSEN, new Shelf.Take(1))).isEqualTo("QUOTA_EXCEEDED");
+    }
+
+    @Test
+    void aRequestForRecoveryPaysForTheLargestFreeObjectionToIt() {
+        network.decide(new SetQuota("assen", quota(100_000, PLENTY)));
+        List<MockSigner> signers = IntStream.range(0, AccountRecord.MAX_KEYS)
+                .mapToObj(number -> MockSigner.numbered(500 + number))
+                .sorted(Comparator.comparing(MockSigner::publicKey))
+                .toList();
+        List<PublicKey> keys = signers.stream().map(MockSigner::publicKey).toList();
+        call(BREDA, new AccountsContract.ChangeKeys(new Keys(keys, keys.size(), List.of(id(ASSEN)))));
+        network.decide(new SetQuota("breda", quota(100_000, PLENTY)));
+        AccountClient owner = network.ledger.account(id(BREDA), List.copyOf(signers));
+        long before = network.quotas(BREDA).get(0).bytesUsed();
+        owner.call(new AccountsContract.StopRecovery()).join().resultOrThrow(); // without a request it is charged
+        long withObjection = network.quotas(BREDA).get(0).bytesUsed();
+
+        call(ASSEN, new AccountsContract.Recover(id(BREDA), new Keys(keys.subList(0, 1), 1, List.of())));
+        owner.call(new AccountsContract.StopRecovery()).join().resultOrThrow();
+
+        assertThat(network.quotas(BREDA).get(0).bytesUsed()).as("free").isEqualTo(withObjection);
+        long blockOfTheRequest = 2_048;
+        assertThat(network.quotas(ASSEN).get(0).bytesUsed()).isGreaterThan(blockOfTheRequest + withObjection - before);
     }
 
     @Test

@@ -15,16 +15,21 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRecords;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.SharedLedger.Shelf;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.testkit.MockSigner;
 
 /** The organisation assen floods a node with all its accounts, and breda does not notice. */
 @Timeout(120)
@@ -169,6 +174,23 @@ class SharedRoomTest {
                 .filteredOn(other -> other.height() < honest.height()
                         || (other.height() == honest.height() && other.index() < honest.index()))
                 .hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void aForgedCopyOfAPendingCallDoesNotFreeItsLane() {
+        try (SharedLedger network = new SharedLedger(MempoolLimits.DEFAULT)) {
+            network.pause();
+            ContractRecords records = network.ledger.records(Shelf.Take.class);
+            Supplier<SignedTransaction> next = () -> network.as(ASSEN)
+                    .signTransaction(records.id(), records.encode(SMALL), Duration.ofMinutes(10))
+                    .join();
+            Transaction pending = next.get().body();
+            SignedTransaction forged = TransactionCodec.sign(pending, List.of(MockSigner.numbered(BREDA)));
+
+            assertThat(network.ledger.relay(forged, "forger").join()).isInstanceOf(SubmitResult.Rejected.class);
+
+            assertThat(next.get().body().lane()).isNotEqualTo(pending.lane());
+        }
     }
 
     @Test

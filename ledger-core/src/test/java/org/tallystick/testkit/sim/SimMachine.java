@@ -1,5 +1,6 @@
 package org.tallystick.testkit.sim;
 
+import java.util.function.Consumer;
 import org.tallystick.api.Ledger;
 
 /** A machine of the cluster: disk and clock, which stay, and the node that runs on it now, if one does. */
@@ -38,6 +39,11 @@ public final class SimMachine {
     /** Its wall clock. */
     public SimClock clock() {
         return clock;
+    }
+
+    /** Calls the running node as its application would; no simulated time passes meanwhile. */
+    public void asApplication(Consumer<Ledger> calls) {
+        runtime().enter(SimTrace.Kind.SUBMIT, 0, () -> calls.accept(ledger()));
     }
 
     /** The node's runtime, or null when it is down. */

@@ -54,6 +54,11 @@ record GatewayPayer(Tier tier, List<String> path) {
         return new GatewayPayer(tier, List.of("only " + account, "account " + account));
     }
 
+    /** The name under which its transactions wait for the node's signature checks: a member's group, a stranger's address. */
+    String nameAtNode() {
+        return tier.label() + " " + path.get(tier == Tier.ANONYMOUS ? path.size() - 1 : 0);
+    }
+
     /** The same payer inside one more group, which is wider than its others. */
     GatewayPayer within(String group) {
         return new GatewayPayer(

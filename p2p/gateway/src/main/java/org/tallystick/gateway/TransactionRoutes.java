@@ -164,7 +164,8 @@ final class TransactionRoutes {
         request.answer.whenComplete((answer, fault) -> waiting.remove(leaf, waiter));
         request.transaction = Optional.of(id);
         // The node keeps this callback until the transaction ends, so it refers to nothing but hashes.
-        return ledger.submit(signed.transaction()).thenApply(result -> answer(id, waiting.get(leaf), result));
+        return ledger.relay(signed.transaction(), request.payer.nameAtNode())
+                .thenApply(result -> answer(id, waiting.get(leaf), result));
     }
 
     private Object answer(Hash id, Waiter waiter, SubmitResult result) {

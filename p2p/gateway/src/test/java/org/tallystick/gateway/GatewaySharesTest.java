@@ -271,6 +271,25 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
+    void withoutMembersAStopperGetsNoFurtherRoomByNamingSubScopes() {
+        open();
+        AccountId stopper = Town.id(FAMILY);
+        AccessContract.Holder role = new AccessContract.Holder(AccessContract.STOPPER, stopper, "delft");
+        Town.decide(ledger, new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));
+        ContractRecords access = ledger.records(AccessContract.Resume.class);
+
+        assertThat(List.of("delft", "delft/1", "delft/2"))
+                .map(name -> new AccessContract.Resume(new AccessContract.Veto("grants", name)))
+                .map(call -> Transaction.builder(ledger.chainId(), stopper)
+                        .place(0, 0)
+                        .validUntil(ledger.now())
+                        .call(access.id(), access.encode(call))
+                        .build())
+                .map(body -> ledger.payerOf(body).isReserved())
+                .containsExactly(true, false, false);
+    }
+
+    @Test
     void anAddressWithoutBudgetStillLetsAGovernorSignInAndUrgentCallsThrough() throws Exception {
         gateway.limits(new GatewayLimits(100, 1, NEVER)).publicScope("client");
         open();

@@ -2,17 +2,21 @@ package org.tallystick.consensus.bft.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Rejection.Reason;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -20,10 +24,16 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimCaller;
@@ -36,6 +46,7 @@ import org.tallystick.testkit.sim.SimGovernors;
 /** One of four organisations floods all nodes of a closed network. Times are simulated, so they hold on any machine. */
 class HostileMemberTest {
     private static final long SECOND = 1_000_000_000L;
+    private static final Duration A_WHILE = Duration.ofSeconds(20);
     private static final int HOSTILE = 100;
     private static final int HOSTILE_ACCOUNTS = 16;
     private static final int HONEST = 200;
@@ -161,6 +172,57 @@ class HostileMemberTest {
         assertThat(stop.succeeded()).isTrue();
         assertThat(stop.index()).isZero();
         assertThat(cluster.scheduler().now() - began).isLessThan(2 * SECOND);
+    }
+
+    private SignedTransaction issue(int account, int lane, long sequence, Duration validFor) {
+        AccountId sender = id(account(account));
+        Transaction body = Transaction.builder(cluster.machine(1).ledger().chainId(), sender)
+                .place(lane, sequence)
+                .validUntil(caller.now().plus(validFor))
+                .call(TokenContract.ID, TokenCalls.issue("COIN", sender, 1))
+                .build();
+        return TransactionCodec.sign(body, List.of(account(account)));
+    }
+
+    private static SignedTransaction forge(SignedTransaction genuine) {
+        TransactionSignature witness = genuine.witnesses().get(0);
+        byte[] spoilt = witness.signature().toArray();
+        spoilt[0] ^= 1;
+        return new SignedTransaction(
+                genuine.body(), List.of(new TransactionSignature(witness.key(), Bytes.wrap(spoilt))));
+    }
+
+    @Test
+    void forgedTransactionsWaitAtTheCostOfTheClientThatDeliveredThem() {
+        List<CompletableFuture<SubmitResult>> genuine = new ArrayList<>();
+        cluster.machine(1).asApplication(node -> {
+            for (int sequence = 1; sequence <= 1_500; sequence++) {
+                var unused = node.relay(forge(issue(HONEST + 1, 0, sequence, A_WHILE)), "forger");
+            }
+            genuine.add(node.relay(issue(HONEST + 1, 1, 0, A_WHILE), "victim"));
+            genuine.add(node.submit(issue(HONEST + 1, 2, 0, A_WHILE)));
+        });
+        cluster.run(2 * SECOND);
+
+        assertThat(genuine).hasSize(2).allMatch(result -> result.getNow(null) instanceof SubmitResult.Final);
+        assertThat(metrics().rejected()).containsOnlyKeys(Reason.BUSY, Reason.BAD_SIGNATURE);
+        assertThat(cluster.machine(1).ledger().health().describe()).doesNotContain("rejects");
+    }
+
+    @Test
+    void healthWarnsOfRelayedCallsOnlyAtTheNodesOfTheirOwnOrganisation() {
+        Optional<Quota> none = Optional.of(new Quota(0, 0));
+        decide(new SetQuota("v0", none), new SetQuota("v1", none));
+        cluster.run(SECOND);
+        cluster.machine(1).asApplication(node -> {
+            for (int account : List.of(HOSTILE, HONEST + 1)) {
+                var unused = node.relay(issue(account, 0, 0, A_WHILE), "client");
+            }
+        });
+        cluster.run(SECOND);
+
+        assertThat(metrics().rejected()).containsEntry(Reason.QUOTA_EXCEEDED, 2L);
+        assertThat(cluster.machine(1).ledger().health().describe()).contains("rejects calls of \"v1\", since");
     }
 
     /** Calls that come one by one cost the most, as each has a block of its own. */

@@ -1,0 +1,149 @@
+package org.tallystick.internal.mempool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.members.Payer;
+import org.tallystick.internal.execution.AccountValidator;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.mempool.Mempool.Admission;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.Validator;
+import org.tallystick.testkit.MockSigner;
+
+/** How many transactions a payer can have verified that no quota pays for. */
+class UnpaidPlacesTest {
+    /** The accounts below this number belong to one organisation, and this one to another. */
+    private static final int OF_ASSEN = 20;
+
+    private static final int PLACES_OF_A_PAYER = 200;
+    private static final int PLACES_OF_A_SENDER = 40;
+
+    private final Map<HashedKey, Bytes> state = new HashMap<>();
+    private final StateReads reads = state::get;
+    private final Mempool pool = new Mempool(
+            new MempoolLimits(2 * PLACES_OF_A_PAYER, 1 << 20, PLACES_OF_A_SENDER, 100),
+            new AccountValidator(() -> Parameters.DEFAULT, true),
+            new Payers(() -> ContractSet.NONE, true));
+    private long now = 1_000_000;
+
+    private static PublicKey key(int number) {
+        return MockSigner.numbered(number).publicKey();
+    }
+
+    private static AccountId id(int account) {
+        return AccountCodec.idOf(key(account));
+    }
+
+    @BeforeEach
+    void admit() {
+        Genesis.Builder genesis = Genesis.builder("towns", "solo", Instant.EPOCH)
+                .closedNetwork()
+                .validator(new Validator("assen", key(100), new NodeId(key(101))))
+                .governance(new Governance(List.of(new Governor("assen", id(OF_ASSEN), key(102))), 1, 1));
+        for (int account = 0; account < OF_ASSEN; account++) {
+            genesis.account(id(account), new AccountRecord(List.of(key(account)), 1, List.of()));
+        }
+        MembersState.of(genesis.build())
+                .forEach((key, value) -> state.put(HashedKey.of(StateKey.of(MembersContract.ID, key)), value));
+    }
+
+    /** One that expires with the next block. */
+    private EncodedTransaction transaction(int account, int lane) {
+        Transaction body = Transaction.builder(Hash.ZERO, id(account))
+                .place(lane, 0)
+                .validUntil(Instant.ofEpochMilli(now))
+                .call(new ContractId("token"), Bytes.EMPTY)
+                .resourceLimit(1_000)
+                .build();
+        return TransactionCodec.encode(TransactionCodec.sign(body, List.of(MockSigner.numbered(account))));
+    }
+
+    /** Sends until a transaction is rejected, and returns how many were accepted. */
+    private int fill(int account) {
+        int lane = 0;
+        while (pool.add(transaction(account, lane), () -> reads, now, now) instanceof Admission.Added) {
+            lane++;
+        }
+        return lane;
+    }
+
+    private void expireAfter(long millis) {
+        now += millis;
+        pool.dropExpired(now);
+    }
+
+    /** For two seconds, with a block every 50 ms. */
+    private int churn(int accounts) {
+        int accepted = 0;
+        for (int block = 0; block < 40; block++) {
+            expireAfter(50);
+            for (int account = 0; account < accounts; account++) {
+                accepted += fill(account);
+            }
+        }
+        return accepted;
+    }
+
+    @Test
+    void transactionsThatExpireAreAcceptedAtAFixedRateWhateverTheNumberOfAccounts() {
+        int accounts = OF_ASSEN - 1;
+        assertThat(churn(accounts)).isBetween(PLACES_OF_A_PAYER, PLACES_OF_A_PAYER + 2 * 100 + accounts);
+
+        assertThat(pool.wouldAdd(transaction(0, 99), () -> reads, now, now))
+                .as("from a peer it is not even verified")
+                .isFalse();
+        assertThat(fill(accounts)).as("a blameless colleague").isEqualTo(1);
+        assertThat(fill(OF_ASSEN)).as("another organisation").isEqualTo(PLACES_OF_A_SENDER);
+    }
+
+    @Test
+    void oneAccountLeavesTheRoomOfItsColleaguesFree() {
+        assertThat(churn(1)).isBetween(PLACES_OF_A_SENDER, PLACES_OF_A_SENDER + 2 * 25 + 1);
+
+        assertThat(fill(1)).isEqualTo(PLACES_OF_A_SENDER);
+    }
+
+    @Test
+    void aSenderWhoseCallsExpiredInAnOutageGoesOnAtOnce() {
+        fill(0);
+        expireAfter(200);
+
+        assertThat(fill(0)).isEqualTo(5);
+    }
+
+    @Test
+    void transactionsThatLostARaceForAPlaceCountToo() {
+        assertThat(pool.wouldAdd(transaction(0, 0), () -> reads, now, now)).isTrue();
+        for (int lost = 0; lost < 30; lost++) {
+            pool.verifiedInVain(Payer.of(""), id(0));
+        }
+
+        assertThat(fill(0)).isEqualTo(PLACES_OF_A_SENDER - 30);
+    }
+}
