@@ -30,8 +30,8 @@ final class H2ErasureGuard implements ErasureGuard {
         String schema = schemaOf(reference);
         Optional<String> existing = sql
                 .query(
-                        "select trigger_name from information_schema.triggers where upper(event_object_schema) = ?"
-                                + " and upper(event_object_table) = ? order by 1",
+                        "select TRIGGER_NAME from INFORMATION_SCHEMA.TRIGGERS where upper(EVENT_OBJECT_SCHEMA) = ?"
+                                + " and upper(EVENT_OBJECT_TABLE) = ? order by 1",
                         row -> row.getString(1),
                         schema.toUpperCase(Locale.ROOT),
                         tableOf(reference))
@@ -51,8 +51,8 @@ final class H2ErasureGuard implements ErasureGuard {
     @Override
     public List<String> openWriters(Reference reference) throws SQLException {
         return sql.query(
-                "select session_id from information_schema.locks where upper(table_schema) = ?"
-                        + " and upper(table_name) = ? and session_id <> session_id()",
+                "select SESSION_ID from INFORMATION_SCHEMA.LOCKS where upper(TABLE_SCHEMA) = ?"
+                        + " and upper(TABLE_NAME) = ? and SESSION_ID <> SESSION_ID()",
                 row -> row.getString(1),
                 schemaOf(reference).toUpperCase(Locale.ROOT),
                 tableOf(reference));
@@ -81,8 +81,8 @@ final class H2ErasureGuard implements ErasureGuard {
             String[] parts = trigger.split("\\" + SEPARATOR, -1); // while a table is altered, H2 adds to the first part
             erased = parts[1];
             try (PreparedStatement select =
-                    connection.prepareStatement("select ordinal_position from information_schema.columns"
-                            + " where table_schema = ? and table_name = ? and lower(column_name) = ?")) {
+                    connection.prepareStatement("select ORDINAL_POSITION from INFORMATION_SCHEMA.COLUMNS"
+                            + " where TABLE_SCHEMA = ? and TABLE_NAME = ? and lower(COLUMN_NAME) = ?")) {
                 SqlSession.bind(select, List.of(schema, table, parts[2]));
                 try (ResultSet found = select.executeQuery()) {
                     column = found.next() ? found.getInt(1) - 1 : -1;

@@ -122,12 +122,12 @@ final class SqlSession implements AutoCloseable {
         connection.rollback();
     }
 
-    /** Whether a statement would find something under this name. */
+    /** Whether a statement would find something under this name. H2's catalog is named in capitals, which all its modes take. */
     boolean exists(String name) throws SQLException {
         String sql = postgres
                 ? "select 1 where to_regclass(?) is not null or to_regtype(?) is not null"
-                : "select 1 from information_schema.tables where table_schema = current_schema"
-                        + " and (table_name = ? or lower(table_name) = ?)";
+                : "select 1 from INFORMATION_SCHEMA.TABLES where TABLE_SCHEMA = current_schema"
+                        + " and (TABLE_NAME = ? or lower(TABLE_NAME) = ?)";
         return !query(sql, row -> true, name, name).isEmpty();
     }
 
@@ -138,7 +138,7 @@ final class SqlSession implements AutoCloseable {
         }
         String wanted = name.contains(".") ? name : connection.getSchema() + "." + name;
         return !query(
-                        "select 1 from information_schema.tables where lower(table_schema || '.' || table_name) = ?",
+                        "select 1 from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA || '.' || TABLE_NAME) = ?",
                         row -> true,
                         wanted.toLowerCase(Locale.ROOT))
                 .isEmpty();

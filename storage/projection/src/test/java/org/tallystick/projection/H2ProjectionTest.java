@@ -168,6 +168,27 @@ class H2ProjectionTest extends ProjectionContract {
     }
 
     @Test
+    void aDatabaseThatKeepsTheCaseOfNamesIsFilledAndGuarded() throws Exception {
+        JdbcDataSource exact = new JdbcDataSource();
+        exact.setURL("jdbc:h2:" + directory.resolve("exact") + ";DATABASE_TO_UPPER=FALSE");
+        InMemoryAttachments files = new InMemoryAttachments();
+        try (Connection keepsItOpen = exact.getConnection();
+                Ledger ledger = Town.node(directory)
+                        .attachments(files, files)
+                        .service(SqlProjection.into(exact).erasing("Children", "Bill"))
+                        .open()) {
+            Town.sql(exact, "create table Children (Bill varchar)");
+            Hash bill = deposit(ledger);
+
+            Town.decide(ledger, new Erase(List.of(bill)));
+
+            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            assertThatThrownBy(() -> Town.sql(exact, "insert into Children values ('" + bill + "')"))
+                    .hasMessageContaining("has been erased");
+        }
+    }
+
+    @Test
     void aNodeTakesNoSecondProjectionSinceErasuresWouldNotWaitForIt() {
         assertThatThrownBy(() -> Town.node(directory)
                         .service(SqlProjection.into(source()))
