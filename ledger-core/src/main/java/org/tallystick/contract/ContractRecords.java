@@ -45,6 +45,8 @@ public final class ContractRecords {
     private final Map<String, ValueCodec<Object>> events = new HashMap<>();
     private final Map<String, ValueCodec<Object>> reasons = new HashMap<>();
     private final Map<Class<?>, ValueCodec<Object>> statements = new HashMap<>();
+    /** Only these calls are searched for attachments, which takes reflection. */
+    private final Map<Class<?>, RecordType> callsWithAttachments = new HashMap<>();
 
     ContractRecords(
             RecordContract contract,
@@ -87,8 +89,24 @@ public final class ContractRecords {
             FieldType answer = classes.argument(type, kind);
             answers.put(type, codec(answer, type.getSimpleName() + "'s answer"));
             operations.add(new Operation(record, answer));
+            if (kind == Call.class && canHoldAttachment(record)) {
+                callsWithAttachments.put(type, record);
+            }
         }
         return operations;
+    }
+
+    private boolean canHoldAttachment(FieldType type) {
+        if (type instanceof FieldType.Maybe maybe) {
+            return canHoldAttachment(maybe.of());
+        } else if (type instanceof FieldType.Sequence list) {
+            return canHoldAttachment(list.of());
+        } else if (type instanceof FieldType.Variant variant) {
+            return variant.options().stream().anyMatch(this::canHoldAttachment);
+        }
+        return type instanceof RecordType record
+                && (classes.attached().containsKey(record.name())
+                        || record.fields().stream().anyMatch(field -> canHoldAttachment(field.type())));
     }
 
     /** The records of one kind in the contract's class, and those of the library that it can need. */
@@ -289,15 +307,16 @@ public final class ContractRecords {
 
     /** The attachments in a call, each with the personal record that its field is declared to hold. */
     public List<Map.Entry<Attachment<?>, Class<?>>> attachments(Call<?> call) {
-        if (classes.attached().isEmpty()) {
+        RecordType callType = callsWithAttachments.get(call.getClass());
+        if (callType == null) {
             return List.of();
         }
         List<Map.Entry<Attachment<?>, Class<?>>> found = new ArrayList<>();
         Attachment.find(
                 call,
-                new FieldType.Variant(
-                        schema.calls().stream().map(Operation::type).toList()),
-                (one, type) -> found.add(Map.entry(one, classes.attached().get(type))));
+                callType,
+                (attachment, name) ->
+                        found.add(Map.entry(attachment, classes.attached().get(name))));
         return found;
     }
 }
