@@ -21,7 +21,7 @@ import org.tallystick.gateway.GatewayPayer.Tier;
  * always get a third, and each group an equal part of its tier's share.
  *
  * <p>All room is held through the {@link Lease} of a connection, and a lease ends when its channel closes. So no path can
- * lose a place. Leases are used on the server's thread; the figures can be read on any.
+ * lose a place. Thread-safe; a lease is used on the thread of its connection.
  */
 final class GatewayPlaces {
     /** Up to this size a request or an answer is covered by the place of its connection. */
@@ -49,7 +49,7 @@ final class GatewayPlaces {
     /**
      * Gives a new connection its place. It always gets one, because its payer is not known before it has sent a request.
      *
-     * @param abort closes the channel at once, when the lease has had to give way
+     * @param abort closes the channel, when the lease has had to give way; called on any thread
      */
     synchronized Lease open(Channel channel, GatewayPayer address, Runnable abort) {
         while (connections.held.total() >= connections.capacity) {
@@ -73,7 +73,7 @@ final class GatewayPlaces {
     final class Lease {
         private final Runnable abort;
         private GatewayPayer payer;
-        private boolean arriving;
+        private Optional<GatewayPayer> arrivingFrom = Optional.empty();
         private boolean ended;
 
         private Lease(Runnable abort) {
@@ -83,30 +83,31 @@ final class GatewayPlaces {
         /**
          * Marks the connection as one whose payer is not known yet. Such connections are a group of their own in the anonymous
          * tier, so a governor has time to sign in even from an address whose other connections are being displaced.
+         * A connection that has signed in keeps its place until its next request has been judged.
          */
         void arriveFrom(GatewayPayer address) {
-            place(address, true);
+            arrivingFrom = Optional.of(address);
+            if (payer == null || payer.tier() == Tier.ANONYMOUS) {
+                place(address, "arriving");
+            }
         }
 
         /** Ends the arrival of a connection that has shown no better payer than its address. */
         void settle() {
-            if (arriving) {
-                moveTo(payer);
-            }
+            arrivingFrom.ifPresent(this::moveTo);
         }
 
         /** Makes the connection the newest of a payer, who also pays for what it takes from now on. */
         void moveTo(GatewayPayer next) {
-            place(next, false);
+            arrivingFrom = Optional.empty();
+            place(next, "settled");
         }
 
-        private void place(GatewayPayer next, boolean isArriving) {
+        private void place(GatewayPayer next, String anonymousGroup) {
             synchronized (GatewayPlaces.this) {
                 payer = next;
-                arriving = isArriving;
                 if (!ended) {
-                    String group = isArriving ? "arriving" : "settled";
-                    connections.held.put(this, next.tier() == Tier.ANONYMOUS ? next.within(group) : next, 1);
+                    connections.held.put(this, next.tier() == Tier.ANONYMOUS ? next.within(anonymousGroup) : next, 1);
                 }
             }
         }

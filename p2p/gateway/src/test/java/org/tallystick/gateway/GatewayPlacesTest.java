@@ -48,6 +48,25 @@ class GatewayPlacesTest {
     }
 
     @Test
+    void aMembersConnectionKeepsItsPlaceWhileItsNextRequestIsJudgedAndNoLonger() {
+        Channel channel = new EmbeddedChannel();
+        GatewayPlaces.Lease lease = open(channel, SHARED);
+        lease.moveTo(member("assen", 1));
+
+        lease.arriveFrom(SHARED);
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), SHARED);
+        }
+        assertThat(channel.isOpen()).isTrue();
+
+        lease.settle();
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), SHARED).settle();
+        }
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
     void aLeaseTakesNothingAfterItsChannelHasClosed() {
         Channel channel = new EmbeddedChannel();
         GatewayPlaces.Lease lease = open(channel, SHARED);
