@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param connections open at once; a further one replaces the oldest of the payer that has most. Half of them may be streams
  * @param workMillis of work a second for each client, who can save up for 50 seconds; a request counts at least 1. The accounts
- *     of an organisation together get 2.3 times as much, and all clients that have not signed in 4 times
+ *     of an organisation together get 1.5 times as much, and all clients that have not signed in twice as much
  * @param timeout for a request to arrive, and for its answer; three times as long for a transaction to become final, an idle
  *     connection, and a client that does not read. At least 100 ms
  */

@@ -16,8 +16,8 @@ import org.tallystick.gateway.GatewayPayer.Tier;
  * usage and that of its groups and tier is below the allowance. So the allowance of a client shrinks as its groups get busy,
  * which bounds their sum. But the heavy clients of a group reach the bound before a light one does, and cannot lock it out.
  *
- * <p>With equal weights an anonymous client gets one allowance, and all of them together four. A level above an account
- * weighs half as much as the one below, so an organisation gets 7/3 allowances, and all members together seven.
+ * <p>A client alone gets one allowance. Account, organisation and tier weigh the same, so an organisation gets 1.5 allowances,
+ * and a tier three. The anonymous tier weighs as much as its three levels of addresses together, and so gets two.
  */
 final class WorkBudgets {
     private static final int MAX_NAMES_A_TIER = 20_000;
@@ -66,10 +66,10 @@ final class WorkBudgets {
         long now = nanoTime.getAsLong();
         List<String> names = namesOf(payer);
         double excess = 0;
-        double weight = 1;
         for (String name : names) {
+            boolean isAllAnonymous = payer.tier() == Tier.ANONYMOUS && name.equals(WHOLE_TIER);
+            int weight = isAllAnonymous ? payer.path().size() : 1;
             excess += weight * (usageOf(payer.tier(), name, now) - 1);
-            weight *= payer.tier() == Tier.ANONYMOUS ? 1 : 0.5;
         }
         return excess < 0 && usageOf(payer.tier(), names.get(0), now) < 1;
     }

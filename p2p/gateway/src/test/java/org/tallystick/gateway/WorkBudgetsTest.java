@@ -57,7 +57,7 @@ class WorkBudgetsTest {
     @Test
     void allAnonymousClientsTogetherAreBoundedAndLeaveMembersAlone() {
         assertThat(sustained(turn -> address((1 + turn % 100) + "." + turn / 100 % 250 + ".0.1")))
-                .isLessThan(410);
+                .isLessThan(210);
         assertThat(budgets.allows(member("assen", 1))).isTrue();
     }
 
@@ -65,7 +65,7 @@ class WorkBudgetsTest {
     void moreAccountsGiveAnOrganisationLittleMore() {
         List<GatewayPayer> accounts =
                 IntStream.range(0, 100).mapToObj(i -> member("delft", i)).toList();
-        assertThat(sustained(turn -> accounts.get(turn % accounts.size()))).isBetween(200.0, 240.0);
+        assertThat(sustained(turn -> accounts.get(turn % accounts.size()))).isBetween(140.0, 160.0);
         assertThat(budgets.allows(member("assen", 200))).isTrue();
     }
 
