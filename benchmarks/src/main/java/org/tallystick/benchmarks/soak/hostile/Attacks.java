@@ -18,11 +18,15 @@ import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -150,13 +154,12 @@ final class Attacks implements AutoCloseable {
     private void startAsMemberAtItsOwnNode() {
         Ledger node = consortium.node(hostile);
         Release release = new Release("grants", 2, Hash.ZERO, Hash.ZERO, 1_000_000);
-        repeat("member: failing Announce of 65,000 bytes", 20, number -> {
-            Call<?> announce = new RegistryContract.Announce(release, true, Bytes.wrap(random(65_000)));
-            node.account(hostile.staff(number)).call(announce);
-        });
-        repeat("member: calls that fill blocks and state", 100, number -> {
-            node.account(hostile.staff(number)).call(bulky(number));
-        });
+        floodFromStaff(
+                "member: failing Announce of 65,000 bytes",
+                20,
+                1,
+                number -> new RegistryContract.Announce(release, true, Bytes.wrap(random(65_000))));
+        floodFromStaff("member: calls that fill blocks and state", 100, 2, this::bulky);
         repeat("member: gossip behind a gap", 60, number -> node.submit(behindGap(number, 900)));
         repeat("governor: bulky proposals", 5, number -> {
             Call<?>[] calls = {bulky(number), bulky(number), bulky(number), bulky(number)};
@@ -164,6 +167,27 @@ final class Attacks implements AutoCloseable {
                     .call(new GovernanceContract.Propose(node.governance().proposal(calls)));
         });
         repeat("stopper: stops", 10, number -> node.account(hostile.stopper()).call(stop(hostile)));
+    }
+
+    /** What has not become final is sent again, since signing another would only cost the attacker's own processor time. */
+    private void floodFromStaff(String name, int perSecond, int lane, LongFunction<Call<?>> calls) {
+        Ledger node = consortium.node(hostile);
+        Queue<SignedTransaction> notFinal = new ConcurrentLinkedQueue<>();
+        AtomicLong signed = new AtomicLong();
+        Supplier<SignedTransaction> signNext = () -> {
+            long number = signed.getAndIncrement();
+            Signer key = hostile.staff(number);
+            return consortium.sign(
+                    accountOf(key), key, lane, number / hostile.staff().size(), calls.apply(number));
+        };
+        repeat(name, perSecond, unused -> {
+            SignedTransaction transaction = Optional.ofNullable(notFinal.poll()).orElseGet(signNext);
+            node.submit(transaction).thenAccept(result -> {
+                if (!(result instanceof SubmitResult.Final)) {
+                    notFinal.add(transaction);
+                }
+            });
+        });
     }
 
     /** Up to 2,000 addresses in 40 networks. */
