@@ -29,6 +29,7 @@ final class Addresses {
     private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://([^/?#]*)/?(.*)");
     private static final Pattern PROBE_PATHS = Pattern.compile("/metrics|/health/(live|ready)");
     private static final Pattern PAGES = Pattern.compile("/|/index\\.html|/app/(.*\\.html)?");
+    private static final Pattern PROXY_PASSWORD = Pattern.compile("(?i)(Basic|Digest|Negotiate|NTLM) .*");
     private static final Pattern HEADER_NAMES = Pattern.compile("[\\w, -]{1,1000}");
 
     private final List<URI> given;
@@ -111,7 +112,7 @@ final class Addresses {
         if (isFromAnotherSite(head, used)) {
             throw new HttpProblem(403, "FOREIGN_ORIGIN", "pages of other sites may not call this gateway");
         }
-        if (head.headers().get("authorization", "").matches("(?i)(Basic|Digest|Negotiate|NTLM) .*")) {
+        if (PROXY_PASSWORD.matcher(head.headers().get("authorization", "")).matches()) {
             head.headers().remove("authorization"); // a browser's password for the proxy
         }
         return used;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
@@ -16,6 +17,9 @@ import org.tallystick.spi.runtime.NodeRuntime;
 final class Dispatcher {
     /** What a transaction costs that has not become final: the node has checked its signatures for nothing. */
     private static final double FUTILE_TRANSACTION_MILLIS = 5;
+
+    /** What a query costs, beside its time, that has read all that it may and then has no answer. */
+    private static final double FUTILE_QUERY_MILLIS = 500;
 
     private static final double BYTES_A_MILLI = 64_000;
 
@@ -73,7 +77,7 @@ final class Dispatcher {
      * its payer is charged for it.
      */
     CompletableFuture<Route> admit(GatewayRequest request) {
-        request.answer.whenComplete((answer, fault) -> charge(request, answer));
+        request.answer.whenComplete((answer, fault) -> charge(request, answer, fault));
         return CompletableFuture.completedFuture(request)
                 .thenApply(this::route)
                 .thenCompose(route -> authorize(request).thenApply(allowed -> requireBudget(route, request)))
@@ -98,18 +102,26 @@ final class Dispatcher {
     }
 
     /** A small transaction that becomes final costs no budget: the ledger limits its sender. */
-    private void charge(GatewayRequest request, Object answer) {
+    private void charge(GatewayRequest request, Object answer, Throwable faultOrNull) {
         if (request.madeFinal && request.size <= GatewayPlaces.FREE_BYTES) {
             return;
         }
         long bytes = (long) request.size
                 + (answer instanceof HttpAnswer whole ? whole.body().size() : 0);
-        double millis = (request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1) + bytes / BYTES_A_MILLI;
+        double millis = flatMillis(request, faultOrNull) + bytes / BYTES_A_MILLI;
         if (request.hadBudget) {
             budgets.charge(request.payer, millis);
         } else {
             budgets.chargeWithinBudget(request.payer, millis);
         }
+    }
+
+    private static double flatMillis(GatewayRequest request, Throwable faultOrNull) {
+        Throwable cause = faultOrNull instanceof CompletionException wrapper ? wrapper.getCause() : faultOrNull;
+        if (cause instanceof HttpProblem problem && problem.reason.equals("out-of-resources")) {
+            return FUTILE_QUERY_MILLIS;
+        }
+        return request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1;
     }
 
     private Route route(GatewayRequest request) {
@@ -143,14 +155,16 @@ final class Dispatcher {
                 : readers.authorize(request);
     }
 
-    /** Answers a request that was admitted and has arrived whole. Only on the server's thread. */
+    /** Answers a request that was admitted and has arrived whole. Only on the connection's thread. */
     void work(Route route, GatewayRequest request) {
         Supplier<Object> step = () -> handle(route, request);
         boolean isLarge = request.size > GatewayPlaces.FREE_BYTES;
         Route.Worker worker = route.worker() == Route.Worker.NONE && isLarge ? Route.Worker.BODIES : route.worker();
-        CompletableFuture<Object> handled = worker == Route.Worker.NONE
-                ? CompletableFuture.supplyAsync(step, Runnable::run)
-                : request.queue(workerOf(worker, request.payer), request.payer, step);
+        CompletableFuture<Object> handled = switch (worker) {
+            case NONE -> CompletableFuture.supplyAsync(step, Runnable::run);
+            case ATTACHMENTS -> attachments.queue(request, step);
+            default -> request.queue(workers.get(worker), request.payer, step);
+        };
         // What waits for the node must not keep the request in memory after its client has gone.
         AtomicReference<CompletableFuture<Object>> waiting = new AtomicReference<>(request.answer);
         request.answer.whenComplete((answer, fault) -> waiting.set(null));
@@ -161,10 +175,6 @@ final class Dispatcher {
                         ? answer
                         : HttpAnswer.json(200, answer))
                 .whenComplete((answer, fault) -> complete(waiting.get(), answer, fault));
-    }
-
-    private FairWorker workerOf(Route.Worker kind, GatewayPayer payer) {
-        return kind == Route.Worker.ATTACHMENTS ? attachments.of(payer) : workers.get(kind);
     }
 
     private static void complete(CompletableFuture<Object> waiting, Object answer, Throwable fault) {

@@ -169,7 +169,7 @@ final class EventFeed {
                                 : "the first block is " + ledger.firstKept()));
     }
 
-    /** On the server's thread. The follower begins when it is woken, and ends with its channel. */
+    /** On the connection's thread. The follower begins when it is woken, and ends with its channel. */
     Follower follow(
             Wanted wanted,
             GatewayRequest request,
@@ -286,7 +286,7 @@ final class EventFeed {
         return new Batch(parent, block.hash(), messages);
     }
 
-    /** One stream. The server's thread and the feed's take turns with it. */
+    /** One stream. The connection's thread and the feed's take turns with it. */
     final class Follower {
         /** When it last had nothing left to write. */
         long progressAt = runtime.nanoTime();

@@ -20,7 +20,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** A request, from its head on. One thread at a time works on it, but the server's thread can end it at any time. */
+/** A request, from its head on. One thread at a time works on it, but the connection's thread can end it at any time. */
 final class GatewayRequest {
     /** The decoder drops further ones in silence, and a list without its last filter would show too much. */
     private static final int MAX_PARAMETERS = 64;

@@ -1,29 +1,19 @@
 package org.tallystick.gateway;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.SingleThreadIoEventLoop;
-import io.netty.channel.nio.NioEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.NetUtil;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +22,16 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.runtime.SystemRuntime;
 import org.tallystick.spi.transport.TransportException;
 
-/** The socket and the threads of a gateway. One thread owns all connections; it never waits for the node. */
+/** The socket and the threads of a gateway. */
 final class GatewayServer {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
-    /** The kernel holds this much, or twice as much, for each client that does not read. */
-    private static final int SOCKET_BUFFER = 64 << 10;
+
+    /**
+     * The I/O threads, whatever the number of processors. While the processors are full each thread gets an equal part of them.
+     * One thread's part is too little for a flood of connections, and urgent ones then wait in the kernel's backlog, where no
+     * share protects them.
+     */
+    private static final int LOOPS = 4;
 
     private static final double MAX_HANDSHAKE_STEP_MILLIS = 5;
 
@@ -48,12 +43,8 @@ final class GatewayServer {
     final Dispatcher dispatcher;
     final EventFeed feed;
     final Addresses addresses;
-    private final Set<HttpConnection> connections = new LinkedHashSet<>();
     private final FairWorker handshakes;
-    private final EventLoop loop;
-    private volatile Thread thread;
-
-    private Channel listener;
+    private final List<ConnectionLoop> loops;
 
     GatewayServer(Ledger ledger, HttpGateway.GatewaySettings settings) {
         String name = "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
@@ -66,59 +57,46 @@ final class GatewayServer {
         this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
         this.handshakes = new FairWorker("handshakes", runtime, budgets, MAX_HANDSHAKE_STEP_MILLIS);
         this.dispatcher = new Dispatcher(ledger, settings, runtime, budgets, feed);
-        this.loop = newLoop(body -> {
-            thread = new FastThreadLocalThread(body, name + "/io");
-            thread.setDaemon(true);
-            return thread;
-        });
-    }
-
-    @SuppressWarnings("deprecation") // Netty 4.1 has nothing else
-    private static EventLoop newLoop(ThreadFactory threads) {
-        try {
-            return new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
-        } catch (NoClassDefFoundError e) {
-            EventLoopGroup group = new NioEventLoopGroup(1, threads);
-            return group.next();
-        }
+        this.loops = IntStream.range(0, LOOPS)
+                .mapToObj(index -> new ConnectionLoop(name + "/io-" + index))
+                .toList();
     }
 
     GatewayServer start() {
-        ChannelFuture bound = new ServerBootstrap()
-                .group(loop)
-                .channel(NioServerSocketChannel.class)
-                .childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER)
-                .childOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        accept(channel);
-                    }
-                })
-                .bind(settings.local())
-                .awaitUninterruptibly();
-        listener = bound.channel();
-        if (!bound.isSuccess()) {
+        ServerSocketChannel socket = null;
+        try {
+            socket = ServerSocketChannel.open();
+            socket.bind(settings.local(), NetUtil.SOMAXCONN);
+            addresses.listening(
+                    (InetSocketAddress) socket.getLocalAddress(), settings.tls().isPresent());
+            for (ConnectionLoop loop : loops) {
+                loop.start(socket, this::accept);
+            }
+        } catch (IOException | RuntimeException e) {
             close();
+            closeUnused(socket, e);
             throw new TransportException(
                     "the gateway cannot listen on " + settings.local().getHostString() + ":"
-                            + settings.local().getPort() + ": " + bound.cause().getMessage(),
-                    bound.cause());
+                            + settings.local().getPort() + ": " + e.getMessage(),
+                    e);
         }
-        addresses.listening(
-                (InetSocketAddress) bound.channel().localAddress(),
-                settings.tls().isPresent());
-        loop.scheduleWithFixedDelay(
-                () -> List.copyOf(connections).forEach(HttpConnection::tick), 100, 100, TimeUnit.MILLISECONDS);
         LOG.info("the gateway is at {}", addresses.first());
         return this;
     }
 
-    private void accept(Channel channel) {
+    private static void closeUnused(ServerSocketChannel socketOrNull, Exception cause) {
+        try {
+            if (socketOrNull != null) {
+                socketOrNull.close();
+            }
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    private HttpConnection accept(Channel channel) {
         HttpConnection connection = new HttpConnection(this, channel);
         channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(2_048, 2_048, InboundGate.MAX_READ));
-        connections.add(connection);
-        channel.closeFuture().addListener(closed -> connections.remove(connection));
         channel.pipeline().addLast(connection.gate);
         settings.tls().ifPresent(context -> {
             SSLEngine engine = context.get().createSSLEngine();
@@ -128,6 +106,7 @@ final class GatewayServer {
         });
         channel.pipeline()
                 .addLast(new HttpServerCodec(HttpConnection.MAX_HEAD, HttpConnection.MAX_HEAD, 64 << 10), connection);
+        return connection;
     }
 
     /** The costly steps of TLS take turns on a thread of their own, so that they delay no connection that is open. */
@@ -141,21 +120,17 @@ final class GatewayServer {
         queued.thenRun(() -> channel.closeFuture().removeListener(cancel));
     }
 
-    /** Whether the thread of the connections has ended. Netty ends it for an {@code Error}, such as a lack of memory. */
+    /** Whether an I/O thread has ended. */
     boolean hasStopped() {
-        return loop.isShuttingDown();
+        return loops.stream().anyMatch(ConnectionLoop::hasStopped);
     }
 
     void close() {
-        if (!loop.isShuttingDown()) { // Netty 4.2 can end a loop without closing its channels
-            loop.submit(() -> {
-                        listener.close();
-                        List.copyOf(connections).forEach(HttpConnection::abort);
-                    })
-                    .awaitUninterruptibly(5, TimeUnit.SECONDS);
+        List<Thread> threads = new ArrayList<>();
+        for (ConnectionLoop loop : loops) {
+            loop.close().ifPresent(threads::add);
         }
-        loop.shutdownGracefully(0, 5, TimeUnit.SECONDS);
         runtime.close();
-        SystemRuntime.joinAll(List.of(thread), SystemRuntime.DRAIN);
+        SystemRuntime.joinAll(threads, SystemRuntime.DRAIN);
     }
 }

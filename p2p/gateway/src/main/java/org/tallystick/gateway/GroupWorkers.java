@@ -2,13 +2,15 @@ package org.tallystick.gateway;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Workers for requests that wait for other nodes. A hostile node decides how long that takes, so taking turns on one thread is
  * not enough: each organisation or network that has such a request under way gets workers of its own, one for each of its first
- * clients. Only on the server's thread.
+ * clients. Thread-safe.
  */
 final class GroupWorkers {
     /** Bounds threads and memory. Further groups of a tier count as one. */
@@ -30,8 +32,13 @@ final class GroupWorkers {
         this.threads = runtime.callbacks(name);
     }
 
-    /** The worker for a payer's next job, which must be queued at once. */
-    FairWorker of(GatewayPayer payer) {
+    /** Queues the next step of a request. */
+    synchronized <T> CompletableFuture<T> queue(GatewayRequest request, Supplier<T> step) {
+        GatewayPayer payer = request.payer;
+        return request.queue(workerOf(payer), payer, step);
+    }
+
+    private FairWorker workerOf(GatewayPayer payer) {
         Map<String, Map<String, FairWorker>> ofTier = busy.computeIfAbsent(payer.tier(), unused -> new HashMap<>());
         ofTier.values().forEach(workers -> workers.values().removeIf(FairWorker::isIdle));
         ofTier.values().removeIf(Map::isEmpty);

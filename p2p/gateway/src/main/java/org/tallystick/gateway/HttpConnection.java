@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
 /**
- * One connection, with one request at a time and a deadline in each stage. Only on the server's thread.
+ * One connection, with one request at a time and a deadline in each stage. Only on the connection's thread.
  *
  * <p>A request is admitted on its head alone: route, reader and budget. Only then does its body get memory, at the cost of the
  * payer that this has shown. The end of the channel ends the lease and the request, and so frees all that they hold.
@@ -69,7 +70,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.server = server;
         this.channel = channel;
         this.peer = ((InetSocketAddress) channel.remoteAddress()).getAddress();
-        this.lease = server.places.open(channel, GatewayPayer.of(peer), this::abort);
+        this.lease = server.places.open(channel, GatewayPayer.of(peer), this::giveWay);
         this.writer = new ResponseWriter(channel, server.addresses, timeout().multipliedBy(2));
         channel.closeFuture().addListener(closed -> forgetRequest());
         enter(Stage.IDLE);
@@ -98,6 +99,15 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 ? peer()
                 : GatewayPayer.of(
                         server.settings.proxies().clientOf(peer, head.headers().getAll(TrustedProxies.HEADER)));
+    }
+
+    /** Called on the thread of the connection that needs the room. */
+    private void giveWay() {
+        try {
+            channel.eventLoop().execute(this::abort);
+        } catch (RejectedExecutionException closing) {
+            LOG.debug("a displaced connection ends with its loop", closing);
+        }
     }
 
     void abort() {

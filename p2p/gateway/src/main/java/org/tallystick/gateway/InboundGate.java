@@ -5,7 +5,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 
-/** Sees the bytes of a connection before TLS and HTTP do, and decides how many they get. Only on the server's thread. */
+/** Sees the bytes of a connection before TLS and HTTP do, and decides how many they get. Only on the connection's thread. */
 final class InboundGate extends ChannelDuplexHandler {
     /** The most bytes of one read from the socket. */
     static final int MAX_READ = 16 << 10;

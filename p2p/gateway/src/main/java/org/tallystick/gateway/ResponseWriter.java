@@ -17,7 +17,7 @@ import org.tallystick.model.Bytes;
 
 /**
  * Writes the responses of one connection. A body goes out piece by piece, each when the socket has taken the last, so a client
- * that does not read holds a copy of one piece only. Only on the server's thread.
+ * that does not read holds a copy of one piece only. Only on the connection's thread.
  *
  * @param keepAlive how long the client is told that it may leave the connection idle
  */
