@@ -57,18 +57,21 @@ final class Attacks implements AutoCloseable {
     final List<Attack> all = new ArrayList<>();
 
     private final Consortium consortium;
+    private final double strength;
     private final Participant hostile;
     private final URI gateway;
     private final List<String> statements;
 
     /** @param made how often it was carried out */
-    record Attack(String name, int perSecond, AtomicLong made) {}
+    record Attack(String name, double perSecond, AtomicLong made) {}
 
     private interface Step {
         void take(long number) throws IOException, InterruptedException;
     }
 
-    Attacks(Consortium consortium) {
+    /** @param strength multiplies the rate of each attack */
+    Attacks(Consortium consortium, double strength) {
+        this.strength = strength;
         this.consortium = consortium;
         this.hostile = consortium.hostile;
         this.gateway = consortium.gateway(consortium.victim);
@@ -241,7 +244,7 @@ final class Attacks implements AutoCloseable {
     }
 
     private void repeat(String name, int perSecond, Step step) {
-        Attack attack = new Attack(name, perSecond, new AtomicLong());
+        Attack attack = new Attack(name, strength * perSecond, new AtomicLong());
         all.add(attack);
         crew.start(name, () -> pace(attack, step));
     }
@@ -251,13 +254,13 @@ final class Attacks implements AutoCloseable {
         long began = System.nanoTime();
         while (crew.isOn()) {
             step.take(attack.made().get());
-            crew.pauseUntil(began + attack.made().incrementAndGet() * 1_000_000_000L / attack.perSecond());
+            crew.pauseUntil(began + (long) (attack.made().incrementAndGet() * 1e9 / attack.perSecond()));
         }
     }
 
     /** Sends each text on a new connection, reads nothing, and hangs up once it has opened {@code held} newer ones. */
     private void overHttp(String name, int perSecond, int held, LongFunction<String> from, LongFunction<String> text) {
-        Attack attack = new Attack(name, perSecond, new AtomicLong());
+        Attack attack = new Attack(name, strength * perSecond, new AtomicLong());
         all.add(attack);
         Deque<SocketChannel> open = new ArrayDeque<>();
         crew.start(name, () -> {

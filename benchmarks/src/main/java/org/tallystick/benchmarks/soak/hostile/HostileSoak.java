@@ -43,6 +43,13 @@ public final class HostileSoak implements Callable<Integer> {
             description = "the honest rate, as a part of the peak without attack; ${DEFAULT-VALUE} by default")
     private double load;
 
+    @CommandLine.Option(
+            names = "--strength",
+            defaultValue = "1",
+            description =
+                    "multiplies the rate of every attack, to find what a machine bears; ${DEFAULT-VALUE} by default")
+    private double strength;
+
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
@@ -53,10 +60,11 @@ public final class HostileSoak implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (seconds < 10 || seconds > FULL_SECONDS || load <= 0 || load > 1) {
+        if (seconds < 10 || seconds > FULL_SECONDS || load <= 0 || load > 1 || strength <= 0) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(),
-                    "--seconds is from 10 to " + FULL_SECONDS + ", and --load above 0 and at most 1");
+                    "--seconds is from 10 to " + FULL_SECONDS
+                            + ", --load above 0 and at most 1, and --strength above 0");
         }
         FutureTask<String> run = new FutureTask<>(this::run);
         Thread thread = new Thread(run, "soak");
@@ -97,7 +105,7 @@ public final class HostileSoak implements Callable<Integer> {
     }
 
     private Siege besiege(Consortium consortium, HonestLoad honest, double rate) throws InterruptedException {
-        Attacks attacks = new Attacks(consortium);
+        Attacks attacks = new Attacks(consortium, strength);
         UrgentCallers urgent = new UrgentCallers(consortium);
         long began = System.nanoTime();
         Window paced;
@@ -161,9 +169,10 @@ public final class HostileSoak implements Callable<Integer> {
         require(placesLost == 0, "places");
         return String.format(
                 Locale.ROOT,
-                "honest calls kept %.2f of %.0f/s, %.2f at the attacked gateway (at least %.1f; of the peak %.2f, not judged);"
+                "at strength %s honest calls kept %.2f of %.0f/s, %.2f at the attacked gateway (at least %.1f; of the peak %.2f, not judged);"
                         + " slowest of %d stops %.2f s (at most %.0f); %d urgent requests failed; disk grew %.1f MiB (at most"
                         + " %.1f), hostile calls in blocks %.1f MiB (at most %.1f); %d places lost",
+                strength,
                 kept,
                 calmRate,
                 keptByVictim,
