@@ -31,6 +31,11 @@ final class GatewayPlaces {
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final List<Integer> LIMIT_STATUSES = List.of(408, 413, 429, 503);
 
+    // The two groups of anonymous connections, and the proportion in which they share.
+    private static final String ARRIVING = "arriving";
+    private static final String SETTLED = "settled";
+    private static final int ARRIVING_FOR_ONE_SETTLED = 4;
+
     private final LongSupplier nanoTime;
     private final Pool connections;
     private final Pool streams;
@@ -53,12 +58,21 @@ final class GatewayPlaces {
      */
     synchronized Lease open(Channel channel, GatewayPayer address, Runnable abort) {
         while (connections.held.total() >= connections.capacity) {
-            connections.displace(connections.held.oldestOfLargest());
+            connections.displace(yieldingToNewConnection());
         }
         Lease lease = new Lease(abort);
         lease.arriveFrom(address);
         channel.closeFuture().addListener(closed -> lease.end());
         return lease;
+    }
+
+    /** A new connection may be a governor's, so those that are arriving can take most of the anonymous tier's share. */
+    private Lease yieldingToNewConnection() {
+        Lease largest = connections.held.oldestOfLargest();
+        long arriving = connections.held.total(Tier.ANONYMOUS, ARRIVING);
+        long settled = connections.held.total(Tier.ANONYMOUS, SETTLED);
+        boolean isProtected = largest.payer.tier() == Tier.ANONYMOUS && arriving <= ARRIVING_FOR_ONE_SETTLED * settled;
+        return isProtected ? connections.held.oldestOfLargest(Tier.ANONYMOUS, SETTLED) : largest;
     }
 
     /** Counts a problem, if a limit caused it. */
@@ -88,7 +102,17 @@ final class GatewayPlaces {
         void arriveFrom(GatewayPayer address) {
             arrivingFrom = Optional.of(address);
             if (payer == null || payer.tier() == Tier.ANONYMOUS) {
-                place(address, "arriving");
+                place(address, ARRIVING);
+            }
+        }
+
+        /** Notes who pays for a request. An anonymous one still counts as arriving, so that it can get a prompt answer. */
+        void admit(GatewayPayer next) {
+            if (next.tier() == Tier.ANONYMOUS) {
+                arrivingFrom = Optional.of(next);
+                place(next, ARRIVING);
+            } else {
+                moveTo(next);
             }
         }
 
@@ -100,7 +124,7 @@ final class GatewayPlaces {
         /** Makes the connection the newest of a payer, who also pays for what it takes from now on. */
         void moveTo(GatewayPayer next) {
             arrivingFrom = Optional.empty();
-            place(next, "settled");
+            place(next, SETTLED);
         }
 
         private void place(GatewayPayer next, String anonymousGroup) {

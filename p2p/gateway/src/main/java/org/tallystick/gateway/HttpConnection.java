@@ -187,7 +187,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (asked != request || asked.answer.isDone()) {
             return;
         }
-        lease.moveTo(asked.payer);
+        lease.admit(asked.payer);
         try {
             lease.holdBytes(asked.size);
         } catch (HttpProblem e) {
@@ -279,6 +279,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             return;
         }
         GatewayRequest asked = request;
+        lease.settle();
         lease.holdStream();
         follower = server.feed.follow(wanted, asked, channel, lease, () -> server.dispatcher.authorize(asked));
         writer.beginStream(head);
@@ -300,6 +301,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void written(boolean goesOn) {
         hasAnswered = true;
+        lease.settle();
         lease.holdBytes(0);
         if (gate.isDiscarding()) { // closing with unread input would reset the connection, and lose the answer
             enter(Stage.LINGERING);
@@ -331,7 +333,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         long elapsed = server.runtime.nanoTime() - (stage == Stage.STREAMING ? follower.progressAt : since);
         long timeouts = elapsed / timeout().toNanos();
-        if (route == null && stage != Stage.WORKING && elapsed >= PAUSE_NANOS) {
+        boolean isBeingJudged = route == null && stage == Stage.WORKING;
+        if (!isBeingJudged && elapsed >= PAUSE_NANOS) {
             lease.settle();
         }
         switch (stage) {

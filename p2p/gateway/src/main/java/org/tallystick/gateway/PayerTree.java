@@ -100,6 +100,15 @@ final class PayerTree<T> {
         return branch == null ? 0 : branch.total;
     }
 
+    /** The total of one of a tier's widest groups. */
+    long total(GatewayPayer.Tier tier, String group) {
+        return branchOf(tier, group).map(branch -> branch.total).orElse(0L);
+    }
+
+    private Optional<Branch<T>> branchOf(GatewayPayer.Tier tier, String group) {
+        return Optional.ofNullable(root.children.get(tier.name())).map(branch -> branch.children.get(group));
+    }
+
     /** The totals of a payer's tier, of its groups, and last its own. */
     List<Long> totalsOf(GatewayPayer payer) {
         List<Long> totals = new ArrayList<>();
@@ -114,6 +123,11 @@ final class PayerTree<T> {
     /** The oldest item of the largest client in the largest group of the largest tier. The tree must not be empty. */
     T oldestOfLargest() {
         return root.oldestOfLargest();
+    }
+
+    /** The same within one of a tier's widest groups, which must have an item. */
+    T oldestOfLargest(GatewayPayer.Tier tier, String group) {
+        return branchOf(tier, group).orElseThrow().oldestOfLargest();
     }
 
     /**

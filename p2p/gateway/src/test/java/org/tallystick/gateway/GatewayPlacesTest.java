@@ -32,6 +32,19 @@ class GatewayPlacesTest {
     }
 
     @Test
+    void newConnectionsAndPromptAnswersCanTakeMostOfTheAnonymousShare() {
+        for (int i = 0; i < 20; i++) {
+            open(new EmbeddedChannel(), address((1 + i) + ".0.0.1")).settle();
+        }
+        Channel probe = new EmbeddedChannel();
+        open(probe, SHARED).admit(SHARED);
+        for (int i = 0; i < 15; i++) {
+            open(new EmbeddedChannel(), SHARED);
+        }
+        assertThat(probe.isOpen()).isTrue();
+    }
+
+    @Test
     void aFloodOfNewConnectionsDisplacesNeitherMembersNorOtherNetworks() {
         Channel ofMember = new EmbeddedChannel();
         Channel ofStranger = new EmbeddedChannel();
