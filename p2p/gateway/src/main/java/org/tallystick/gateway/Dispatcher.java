@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
@@ -46,8 +45,7 @@ final class Dispatcher {
         }
         this.attachments = new GroupWorkers("attachments", runtime, budgets);
         this.budgets = budgets;
-        FairWorker checks = new FairWorker("readers", runtime, budgets, Readers.MAX_CHECK_MILLIS);
-        this.readers = new Readers(ledger, settings, runtime::nanoTime, checks);
+        this.readers = new Readers(ledger, settings, runtime, budgets);
         routes.addAll(new TransactionRoutes(ledger, budgets, readers).routes());
         routes.addAll(new NodeRoutes(ledger).routes());
         routes.addAll(new ChainRoutes(ledger).routes());
@@ -77,7 +75,7 @@ final class Dispatcher {
      * its payer is charged for it.
      */
     CompletableFuture<Route> admit(GatewayRequest request) {
-        request.answer.whenComplete((answer, fault) -> charge(request, answer, fault));
+        request.answer.whenComplete((answer, fault) -> charge(request, answer));
         return CompletableFuture.completedFuture(request)
                 .thenApply(this::route)
                 .thenCompose(route -> authorize(request).thenApply(allowed -> requireBudget(route, request)))
@@ -102,26 +100,18 @@ final class Dispatcher {
     }
 
     /** A small transaction that becomes final costs no budget: the ledger limits its sender. */
-    private void charge(GatewayRequest request, Object answer, Throwable faultOrNull) {
+    private void charge(GatewayRequest request, Object answer) {
         if (request.madeFinal && request.size <= GatewayPlaces.FREE_BYTES) {
             return;
         }
         long bytes = (long) request.size
                 + (answer instanceof HttpAnswer whole ? whole.body().size() : 0);
-        double millis = flatMillis(request, faultOrNull) + bytes / BYTES_A_MILLI;
+        double millis = (request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1) + bytes / BYTES_A_MILLI;
         if (request.hadBudget) {
             budgets.charge(request.payer, millis);
         } else {
             budgets.chargeWithinBudget(request.payer, millis);
         }
-    }
-
-    private static double flatMillis(GatewayRequest request, Throwable faultOrNull) {
-        Throwable cause = faultOrNull instanceof CompletionException wrapper ? wrapper.getCause() : faultOrNull;
-        if (cause instanceof HttpProblem problem && problem.reason.equals("out-of-resources")) {
-            return FUTILE_QUERY_MILLIS;
-        }
-        return request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1;
     }
 
     private Route route(GatewayRequest request) {
@@ -191,7 +181,11 @@ final class Dispatcher {
             ChainPosition.requireMinHeight(ledger, request);
             return route.handler().handle(request);
         } catch (Exception e) {
-            throw HttpProblem.of(e);
+            HttpProblem problem = HttpProblem.of(e);
+            if (problem.reason.equals("out-of-resources")) { // charged here, as the client may have hung up
+                budgets.charge(request.payer, FUTILE_QUERY_MILLIS);
+            }
+            throw problem;
         }
     }
 }

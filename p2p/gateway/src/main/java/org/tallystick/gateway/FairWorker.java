@@ -13,11 +13,14 @@ import org.tallystick.spi.runtime.NodeRuntime;
  *
  * <p>It refuses nothing. A connection has one job here at most and cancels it when it ends, so the queue is as bounded as the
  * connections. Some work must be done even for a payer without budget, because a governor may have the address of an
- * attacker: a TLS handshake, or the check of a signature. All such jobs together get a fifth of the thread.
+ * attacker: a TLS handshake, or the check of a signature. All such jobs together get a fifth of the thread, and
+ * at most every second turn.
  */
 final class FairWorker {
     private static final int REST_FACTOR = 4;
     private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** How much unused time such jobs can catch up on. On a busy machine a timer is later than a short rest is long. */
+    private static final long MAX_CREDIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
@@ -26,6 +29,7 @@ final class FairWorker {
     private final PayerTree<Job<?>> paid = new PayerTree<>(); // guarded by this, as what follows
     private final PayerTree<Job<?>> unpaid = new PayerTree<>();
     private long unpaidFrom;
+    private boolean lastWasUnpaid;
     private boolean running;
     private boolean alarmSet;
 
@@ -106,7 +110,8 @@ final class FairWorker {
 
     private synchronized Optional<Job<?>> next() {
         long rest = unpaidFrom - runtime.nanoTime();
-        if (!unpaid.isEmpty() && rest <= 0) {
+        lastWasUnpaid = !unpaid.isEmpty() && rest <= 0 && (paid.isEmpty() || !lastWasUnpaid);
+        if (lastWasUnpaid) {
             return Optional.of(unpaid.removeInTurn());
         } else if (!paid.isEmpty()) {
             return Optional.of(paid.removeInTurn());
@@ -128,11 +133,11 @@ final class FairWorker {
         boolean hasBudget = budgets.allows(job.payer);
         long began = runtime.nanoTime();
         CompletableFuture.supplyAsync(job.work, Runnable::run).whenComplete((value, fault) -> {
-            long nanos = runtime.nanoTime() - began;
+            double millis = Math.min((runtime.nanoTime() - began) / 1e6, maxChargeMillis);
             if (hasBudget) {
-                budgets.charge(job.payer, Math.min(nanos / 1e6, maxChargeMillis));
+                budgets.charge(job.payer, millis);
             } else {
-                restAfter(nanos);
+                restAfter(began, (long) (millis * 1e6));
             }
             if (fault == null) {
                 job.result.complete(value);
@@ -142,7 +147,8 @@ final class FairWorker {
         });
     }
 
-    private synchronized void restAfter(long nanos) {
-        unpaidFrom = runtime.nanoTime() + Math.min(REST_FACTOR * nanos, MAX_REST_NANOS);
+    private synchronized void restAfter(long began, long nanos) {
+        long credit = Math.min(began - unpaidFrom, MAX_CREDIT_NANOS);
+        unpaidFrom = began - credit + nanos + Math.min(REST_FACTOR * nanos, MAX_REST_NANOS);
     }
 }

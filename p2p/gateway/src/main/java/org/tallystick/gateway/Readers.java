@@ -27,6 +27,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Decides who may read what, and who pays. A decision holds for a second, so that is how long a revoked role or key lasts.
@@ -34,7 +35,7 @@ import org.tallystick.model.TransactionSignature;
  */
 final class Readers {
     /** The most that a check is charged. Longer ones have waited for the node, behind the queries of other payers. */
-    static final double MAX_CHECK_MILLIS = 1;
+    private static final double MAX_CHECK_MILLIS = 1;
 
     private static final int MAX_SESSIONS = 2_000;
     private static final int MAX_SCOPES_A_SESSION = 16;
@@ -44,7 +45,10 @@ final class Readers {
     private final Ledger ledger;
     private final HttpGateway.GatewaySettings settings;
     private final LongSupplier nanoTime;
-    private final FairWorker worker;
+    /** Checks signatures that anybody can send. A flood of them must not delay the readers that are known. */
+    private final FairWorker ofStrangers;
+
+    private final FairWorker ofSessions;
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
     private final Map<String, Session> sessions = new HashMap<>(); // guarded by this, as the next
     /** The keys of the sessions. When they are too many, the payer that has most loses one. */
@@ -61,11 +65,12 @@ final class Readers {
     /** @param payer empty for an account that costs nothing to make, for which its address pays */
     private record Decision(long at, AccountId account, boolean entitled, Optional<GatewayPayer> payer) {}
 
-    Readers(Ledger ledger, HttpGateway.GatewaySettings settings, LongSupplier nanoTime, FairWorker worker) {
+    Readers(Ledger ledger, HttpGateway.GatewaySettings settings, NodeRuntime runtime, WorkBudgets budgets) {
         this.ledger = ledger;
         this.settings = settings;
-        this.nanoTime = nanoTime;
-        this.worker = worker;
+        this.nanoTime = runtime::nanoTime;
+        this.ofStrangers = new FairWorker("sign-ins", runtime, budgets, MAX_CHECK_MILLIS);
+        this.ofSessions = new FairWorker("readers", runtime, budgets, MAX_CHECK_MILLIS);
     }
 
     /** Completes when the request may go on, and notes its reader and payer in it. Throws or fails with an {@link HttpProblem}. */
@@ -95,14 +100,16 @@ final class Readers {
     private CompletableFuture<Decision> decision(String header, GatewayRequest request) {
         String key = request.addresses.stream().map(URI::toString).collect(Collectors.joining(" ", "", "\n")) + header;
         Optional<Session> session = session(key);
+        GatewayPayer payer = session.map(Session::payer)
+                .filter(known -> known.tier() != Tier.ANONYMOUS)
+                .orElse(request.address);
         return fresh(session, request.scope)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> request.queue(
-                        worker,
-                        session.map(Session::payer)
-                                .filter(payer -> payer.tier() != Tier.ANONYMOUS)
-                                .orElse(request.address),
-                        () -> decide(key, header, request)));
+                .orElseGet(() -> request.queue(workerOf(payer), payer, () -> decide(key, header, request)));
+    }
+
+    private FairWorker workerOf(GatewayPayer payer) {
+        return payer.tier() == Tier.ANONYMOUS ? ofStrangers : ofSessions;
     }
 
     private synchronized Optional<Session> session(String key) {
@@ -199,11 +206,12 @@ final class Readers {
             return new Decision(at, account, true, Optional.of(GatewayPayer.alone(Tier.RESERVED, account)));
         }
         boolean hasMembers = ledger.genesis().lists(MembersContract.ID);
-        Optional<String> organisation = hasMembers
-                ? ledger.query(new MembersContract.OrganisationOf(account)).join()
-                : Optional.empty();
+        CompletableFuture<Optional<String>> admittedBy = hasMembers // asked now, to wait for two answers at once
+                ? ledger.query(new MembersContract.OrganisationOf(account))
+                : CompletableFuture.completedFuture(Optional.empty());
         boolean named = settings.readers().contains(account);
         boolean entitled = named || hasRole(account, HttpGateway.ROLE, scope);
+        Optional<String> organisation = admittedBy.join();
         GatewayPayer payer = null;
         if (organisation.isPresent() && hasRole(account, AccessContract.STOPPER, organisation.get())) {
             payer = GatewayPayer.of(Tier.RESERVED, organisation.get(), account);
@@ -222,11 +230,13 @@ final class Readers {
     CompletableFuture<Boolean> isUrgent(EncodedTransaction signed, GatewayRequest request) {
         Transaction body = signed.transaction().body();
         List<TransactionSignature> signatures = signed.transaction().witnesses();
+        if (!ledger.payerOf(body).isReserved()) {
+            return CompletableFuture.completedFuture(false);
+        }
         return request.queue(
-                worker,
+                workerOf(request.payer),
                 request.payer,
-                () -> ledger.payerOf(body).isReserved()
-                        && areKeysOf(body.sender(), signatures)
+                () -> areKeysOf(body.sender(), signatures)
                         && areValid(signatures, TransactionCodec.signingMessage(ledger.chainId(), signed.id())));
     }
 

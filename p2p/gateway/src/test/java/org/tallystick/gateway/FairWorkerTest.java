@@ -84,6 +84,16 @@ class FairWorkerTest {
     }
 
     @Test
+    void jobsWithoutBudgetGetAtMostEverySecondTurn() {
+        budgets.charge(HOSTILE, 1e12);
+        flood(500);
+        CompletableFuture<Boolean> honest = worker.submit(member("assen", 1), () -> done.add("honest"));
+        go.complete(null);
+        honest.join();
+        assertThat(done.indexOf("honest")).isLessThanOrEqualTo(1);
+    }
+
+    @Test
     void jobsWithoutBudgetAllRunInTheEnd() {
         budgets.charge(HOSTILE, 1e12);
         List<CompletableFuture<Boolean>> jobs = flood(20);
