@@ -162,7 +162,7 @@ final class AttachmentServer {
         if (wanted.isEmpty()) {
             throw new MalformedException("no commitment");
         }
-        node.pause(100); // it reads the whole log
+        node.pause(100); // it reads hundreds of lines, each from another place
         return node.log.about(Set.copyOf(wanted));
     }
 

@@ -47,7 +47,8 @@ record HolderStore(SealedFiles files, ReadingLog log, DerivedPlaces derived, Has
             throws IOException {
         Map<String, Long> found = store.open();
         StoreWitness witness = new StoreWitness(store, found, note);
-        ReadingLog log = new ReadingLog(store, found, witness, ReadingLog.MAX_LINES_A_DAY, clock);
+        VolumeShares shares = new VolumeShares(store);
+        ReadingLog log = new ReadingLog(store, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, clock);
         KeyRing ring;
         try {
             ring = new KeyRing(store, vault, found);
@@ -80,7 +81,8 @@ record HolderStore(SealedFiles files, ReadingLog log, DerivedPlaces derived, Has
             new StoreLoss("the file " + DerivedPlaces.FILE + " is missing", "derived " + label.mark())
                     .throwUnlessIn(declaredLosses);
         }
-        return new HolderStore(new SealedFiles(store, ring, witness, found), log, derived, owner, declaredLosses);
+        return new HolderStore(
+                new SealedFiles(store, ring, witness, shares, found), log, derived, owner, declaredLosses);
     }
 
     /**

@@ -6,15 +6,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -28,6 +33,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.AesGcm;
 import org.tallystick.crypto.MerkleTree;
+import org.tallystick.internal.attachment.ReadingIndex.Place;
+import org.tallystick.internal.attachment.ReadingIndex.StoredLine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -37,11 +44,17 @@ import org.tallystick.spi.storage.AttachmentStore;
 /**
  * Who has read what at this node: a file for each day, with lines of one size. An index has the time since which the log is whole,
  * and the number of lines of each day, so that a file that is absent or cut short does not pass for a quiet day. Thread-safe.
+ *
+ * <p>A line takes room in its payer's share of the volume. It points to the previous reading of the same attachment, so a question
+ * about one person costs the same however much else has been read.
  */
 final class ReadingLog {
     static final int MAX_ANSWER = 400;
 
     static final int MAX_LINES_A_DAY = 1_000_000;
+
+    /** An organisation whose files have filled its share of the volume can still read this often a day. */
+    static final int ASSURED_LINES_A_DAY = 1_000;
 
     private static final String INDEX = "log-index";
     private static final int INDEX_DAYS = 1_024; // a day has the place of its remainder
@@ -53,7 +66,12 @@ final class ReadingLog {
     /** Persons who read their own data share apart from an organisation's staff. */
     private record Share(String organisation, boolean ofSubjects) {}
 
+    /** A reading of an attachment that has yet to be looked at. */
+    private record Link(Hash commitment, Place place) {}
+
     private final AttachmentStore store;
+    private final VolumeShares shares;
+    private final ReadingIndex derived;
     private final int maxLinesADay;
     private final StoreWitness witness;
     private final Supplier<Instant> clock;
@@ -70,16 +88,18 @@ final class ReadingLog {
             AttachmentStore store,
             Map<String, Long> found,
             StoreWitness witness,
+            VolumeShares shares,
             int maxLinesADay,
             Supplier<Instant> clock)
             throws IOException {
         this.store = store;
         this.witness = witness;
+        this.shares = shares;
         this.maxLinesADay = maxLinesADay;
         this.clock = clock;
         found.keySet().stream()
                 .filter(name -> name.matches("log-[0-9]{1,9}"))
-                .forEach(name -> lines.put(Long.valueOf(name.substring(4)), found.get(name) / Reading.SIZE));
+                .forEach(name -> lines.put(Long.valueOf(name.substring(4)), found.get(name) / StoredLine.SIZE));
         begun = found.getOrDefault(INDEX, 0L) == INDEX_SIZE;
         intact = begun;
         if (begun) {
@@ -91,6 +111,10 @@ final class ReadingLog {
             }
         } else {
             since = clock.get().toEpochMilli();
+        }
+        derived = new ReadingIndex(store, found, lines, shares);
+        for (long day : lines.keySet()) {
+            forEachFrom(new Place(day, derived.linesOf(day)), derived::add);
         }
     }
 
@@ -117,7 +141,7 @@ final class ReadingLog {
     /**
      * The line is on the disk before anything is read.
      *
-     * @param payer an organisation; it gets no more lines of a day than are still free
+     * @param payer an organisation; it gets no more lines of a day than are still free, and than fit its share of the volume
      */
     synchronized void add(Registration entry, AccountId reader, String stated, String payer) throws IOException {
         Hash commitment = entry.commitment();
@@ -140,16 +164,11 @@ final class ReadingLog {
             throw new IOException(
                     SafeText.line(payer) + " has used up its share of this node's log of readings for today");
         }
-        if (count > 0) { // throws if the file has gone meanwhile; writing would fill the gap with zeros
-            store.read("log-" + day, count * Reading.SIZE - 1, 1);
+        if (linesByShare.getOrDefault(share, 0L) >= ASSURED_LINES_A_DAY) {
+            shares.requireRoom(payer, 0, StoredLine.SIZE);
         }
-        store.write(
-                "log-" + day,
-                count * Reading.SIZE,
-                new Reading(commitment, reader, now, Hash.of(AesGcm.random(Hash.SIZE)), purpose)
-                        .line()
-                        .toArray());
-        lines.put(day, count + 1);
+        Reading reading = new Reading(commitment, reader, now, Hash.of(AesGcm.random(Hash.SIZE)), purpose);
+        append(new Place(day, count), reading, payer);
         linesByShare.merge(share, 1L, Long::sum);
         count(day, count + 1);
         witness.readingLogged(day, count + 1);
@@ -159,12 +178,40 @@ final class ReadingLog {
         }
     }
 
+    private void append(Place place, Reading reading, String payer) throws IOException {
+        if (place.line() > 0) { // throws if the file has gone meanwhile; writing would fill the gap with zeros
+            read(new Place(place.day(), place.line() - 1), 1);
+        }
+        derived.prepareFor(place.day());
+        StoredLine stored = new StoredLine(
+                reading.line(),
+                derived.lastReadingOf(reading.commitment()).orElse(Place.NONE),
+                HexFormat.fromHexDigitsToLong(VolumeShares.tagOf(payer)));
+        store.write("log-" + place.day(), place.line() * StoredLine.SIZE, stored.encode());
+        lines.put(place.day(), place.line() + 1);
+        derived.add(place, stored);
+    }
+
+    private List<StoredLine> read(Place from, int count) throws IOException {
+        Bytes some =
+                Bytes.wrap(store.read("log-" + from.day(), from.line() * StoredLine.SIZE, count * StoredLine.SIZE));
+        return IntStream.range(0, count)
+                .mapToObj(i -> StoredLine.decode(some.slice(i * StoredLine.SIZE, StoredLine.SIZE)))
+                .toList();
+    }
+
     void forEach(long day, Consumer<Bytes> visitor) throws IOException {
-        long count = lines.getOrDefault(day, 0L);
-        for (long from = 0; from < count; from += MAX_ANSWER) {
-            Bytes some = Bytes.wrap(store.read(
-                    "log-" + day, from * Reading.SIZE, (int) Math.min(MAX_ANSWER, count - from) * Reading.SIZE));
-            split(some).forEach(visitor);
+        forEachFrom(new Place(day, 0), (place, stored) -> visitor.accept(stored.line()));
+    }
+
+    /** Up to the end of that day. */
+    private void forEachFrom(Place first, BiConsumer<Place, StoredLine> visitor) throws IOException {
+        long count = linesOf(first.day());
+        long next = first.line();
+        while (next < count) {
+            for (StoredLine stored : read(new Place(first.day(), next), (int) Math.min(MAX_ANSWER, count - next))) {
+                visitor.accept(new Place(first.day(), next++), stored);
+            }
         }
     }
 
@@ -189,17 +236,31 @@ final class ReadingLog {
 
     /** The lines about some attachments; the last {@link #MAX_ANSWER}, and then the time at which the log began. */
     Bytes about(Set<Hash> commitments) throws IOException {
+        Queue<Link> latestFirst = new PriorityQueue<>(
+                Comparator.comparingLong(link -> -link.place().encode()));
+        synchronized (this) {
+            for (Hash commitment : commitments) {
+                derived.lastReadingOf(commitment).ifPresent(place -> latestFirst.add(new Link(commitment, place)));
+            }
+        }
         Deque<Bytes> found = new ArrayDeque<>();
-        for (long day : lines.keySet()) {
-            forEach(day, line -> {
-                if (commitments.contains(Hash.of(line, 0)) && found.add(line) && found.size() > MAX_ANSWER) {
-                    found.remove();
-                }
-            });
+        long wholeSince = since;
+        while (!latestFirst.isEmpty() && found.size() < MAX_ANSWER) {
+            Link link = latestFirst.remove();
+            if (link.place().line() >= linesOf(link.place().day())) {
+                continue; // there is no earlier reading, or it has expired, or its loss has been declared
+            }
+            StoredLine stored = read(link.place(), 1).get(0);
+            if (stored.commitment().equals(link.commitment())) {
+                found.addFirst(stored.line());
+                latestFirst.add(new Link(link.commitment(), stored.previous()));
+            } else { // a damaged line hides the earlier ones
+                wholeSince = Long.MAX_VALUE;
+            }
         }
         CanonicalWriter out = new CanonicalWriter(1_024);
         found.forEach(out::raw);
-        return out.u64(since).toBytes();
+        return out.u64(wholeSince).toBytes();
     }
 
     /** Whether an answer of {@link #about} has all readings since a time: it is not cut, and the log has not been lost. */
@@ -221,6 +282,7 @@ final class ReadingLog {
 
     /** After a loss: keeps the lines that are left, and claims to be whole only from now on. */
     synchronized void restart() throws IOException {
+        derived.save();
         writeIndex(clock.get().toEpochMilli());
         witness.forgetReadingsBefore(Long.MAX_VALUE);
     }
@@ -264,5 +326,6 @@ final class ReadingLog {
         }
         store.delete(old.stream().map(day -> "log-" + day).toList());
         old.clear();
+        derived.removeBefore(firstKept);
     }
 }

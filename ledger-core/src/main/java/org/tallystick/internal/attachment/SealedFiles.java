@@ -62,14 +62,20 @@ public final class SealedFiles {
     }
 
     public SealedFiles(AttachmentStore store, KeyVault vault, Map<String, Long> found) throws IOException {
-        this(store, new KeyRing(store, vault, found), new StoreWitness(store, found, StoreWitness.Note.NONE), found);
+        this(
+                store,
+                new KeyRing(store, vault, found),
+                new StoreWitness(store, found, StoreWitness.Note.NONE),
+                new VolumeShares(store),
+                found);
     }
 
-    SealedFiles(AttachmentStore store, KeyRing ring, StoreWitness witness, Map<String, Long> found) throws IOException {
+    SealedFiles(AttachmentStore store, KeyRing ring, StoreWitness witness, VolumeShares shares, Map<String, Long> found)
+            throws IOException {
         this.store = store;
         this.ring = ring;
         this.witness = witness;
-        this.shares = new VolumeShares(store);
+        this.shares = shares;
         witness.follow(ring.label().mark().id());
         for (String name : found.keySet()) {
             if (name.matches(PREFIX + "[0-9a-f]{64}-[0-9]{1,7}-[0-9]{1,18}-[0-9a-f]{16}-[0-9a-f]{16}")) {

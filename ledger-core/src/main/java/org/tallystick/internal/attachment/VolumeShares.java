@@ -16,7 +16,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * Divides a node's room for attachments among organisations, in bytes and in files. Half is open to all. The other half is reserved
+ * Divides a node's room for attachments and their readings among organisations, in bytes and in files. Half is open to all. The other half is reserved
  * in equal parts for the organisations that the node holds for or has files of, so one alone can use everything. Thread-safe.
  */
 final class VolumeShares {
@@ -55,6 +55,12 @@ final class VolumeShares {
 
     /** Counts room that is about to be used, unless that would take reserved room of another organisation. */
     synchronized void take(String organisation, long files, long bytes) throws IOException {
+        requireRoom(organisation, files, bytes);
+        count(tagOf(organisation), files, bytes);
+    }
+
+    /** Throws if an organisation could not {@link #take} this room. */
+    synchronized void requireRoom(String organisation, long files, long bytes) throws IOException {
         String tag = tagOf(organisation);
         Use wanted = new Use(files, bytes);
         long allBytes =
@@ -65,7 +71,6 @@ final class VolumeShares {
             throw new IOException(
                     SafeText.line(organisation) + " has used up its share of this node's room for attachments");
         }
-        count(tag, files, bytes);
     }
 
     private boolean fits(String tag, Use wanted, ToLongFunction<Use> measure, long capacity) {
@@ -93,9 +98,10 @@ final class VolumeShares {
 
     List<String> warnings() {
         return rejected.stream()
-                .map(organisation -> "This node has rejected an attachment because " + SafeText.line(organisation)
-                        + " has used up its share of the room. Enlarge the volume of the attachments, or ask that"
-                        + " organisation to erase some.")
+                .map(organisation ->
+                        "This node has rejected an attachment or a reading because " + SafeText.line(organisation)
+                                + " has used up its share of the room. Enlarge the volume of the attachments, or ask that"
+                                + " organisation to erase some.")
                 .toList();
     }
 }

@@ -308,7 +308,8 @@ class HolderStoreTest {
     @Test
     void anOrganisationThatReadsWithoutEndLeavesLinesOfTheLogToTheOthers() throws IOException {
         InMemoryAttachments empty = new InMemoryAttachments();
-        ReadingLog log = new ReadingLog(empty, Map.of(), new StoreWitness(empty, Map.of(), note), 10, () -> now);
+        ReadingLog log = new ReadingLog(
+                empty, Map.of(), new StoreWitness(empty, Map.of(), note), new VolumeShares(empty), 10, () -> now);
         AccountId reader = new AccountId(OWNER);
         for (int line = 0; line < 5; line++) {
             log.add(entry(), reader, "purpose " + line, "hostile");

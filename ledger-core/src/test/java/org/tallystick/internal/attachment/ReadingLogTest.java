@@ -1,0 +1,154 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerAttachments.Reading;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.attachment.ReadingIndex.StoredLine;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+class ReadingLogTest {
+    private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Hash BILL = Sha256.hash(Bytes.utf8("bill"));
+    private static final Hash OTHER = Sha256.hash(Bytes.utf8("other"));
+
+    private final InMemoryAttachments volume = new InMemoryAttachments();
+    private Instant now = START;
+    private VolumeShares shares;
+    private ReadingLog log;
+
+    @BeforeEach
+    void start() throws IOException {
+        Map<String, Long> found = volume.open();
+        shares = new VolumeShares(volume);
+        shares.shareAmong(List.of("town", "hostile"));
+        StoreWitness witness = new StoreWitness(volume, found, StoreWitness.Note.NONE);
+        log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, () -> now);
+        log.begin();
+    }
+
+    private void read(Hash commitment, String purpose, String payer) throws IOException {
+        AccountId subject = new AccountId(Hash.ZERO);
+        DepositTerms terms = new DepositTerms("Bill", new DataClass("a", "b"), subject, subject, Optional.empty(), now);
+        Registration entry = new Registration(
+                commitment, terms, START, now, List.of(), Optional.empty(), Optional.empty(), List.of());
+        log.add(entry, new AccountId(OTHER), purpose, payer);
+    }
+
+    private void flood(int lines) throws IOException {
+        for (int line = 0; line < lines; line++) {
+            read(OTHER, "purpose " + line, "hostile");
+        }
+    }
+
+    private List<String> purposes(Hash... commitments) throws IOException {
+        return ReadingLog.split(log.about(Set.of(commitments)))
+                .flatMap(ReadingLog::parse)
+                .map(Reading::purpose)
+                .toList();
+    }
+
+    private String today() {
+        return "log-" + AttachmentsContract.dayOf(now);
+    }
+
+    private void nextDay() {
+        now = now.plus(Duration.ofDays(1));
+    }
+
+    @Test
+    void readingsTakeRoomInTheirOrganisationsShareUntilTheyExpire() throws IOException {
+        volume.capacity.set(240_000);
+        assertThatThrownBy(() -> flood(2_000)).hasMessageContaining("hostile has used up its share");
+        assertThat(log.linesOf(AttachmentsContract.dayOf(now))).isGreaterThan(ReadingLog.ASSURED_LINES_A_DAY);
+        nextDay();
+        read(BILL, "assessment", "town");
+
+        start();
+        assertThatThrownBy(() -> shares.requireRoom("hostile", 0, 1_000)).hasMessageContaining("its share");
+        shares.requireRoom("town", 0, 50_000);
+        read(OTHER, "an assured one", "hostile");
+
+        log.removeOld(now.plus(Duration.ofDays(731)));
+        shares.requireRoom("hostile", 0, 150_000);
+        assertThat(purposes(BILL, OTHER)).containsExactly("assessment", "an assured one");
+    }
+
+    @Test
+    void neitherAQuestionNorAStartReadsTheDaysOfAnotherAttachment() throws IOException {
+        read(BILL, "assessment", "town");
+        nextDay();
+        flood(ReadingLog.MAX_ANSWER + 1);
+        String flooded = today();
+        nextDay();
+        read(BILL, "appeal", "town");
+        assertThat(purposes(OTHER)).hasSize(ReadingLog.MAX_ANSWER).startsWith("purpose 1");
+        assertThat(ReadingLog.isWhole(log.about(Set.of(OTHER)), START)).isFalse();
+
+        Map<String, Long> found = volume.open();
+        volume.files.remove(flooded); // reading it would throw
+        StoreWitness witness = new StoreWitness(volume, found, StoreWitness.Note.NONE);
+        log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, () -> now);
+        assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
+        assertThat(ReadingLog.isWhole(log.about(Set.of(BILL)), START)).isTrue();
+    }
+
+    @Test
+    void aSummaryThatIsAbsentOrDamagedAndALineThatIsTornHideNoReading() throws IOException {
+        read(BILL, "assessment", "town");
+        nextDay();
+        read(BILL, "appeal", "town");
+        byte[] torn = Arrays.copyOf(volume.files.get(today()), 2 * StoredLine.SIZE);
+        System.arraycopy(BILL.toArray(), 0, torn, StoredLine.SIZE, Hash.SIZE);
+        volume.files.put(today(), torn);
+        volume.files.get(ReadingIndex.FILE)[Long.BYTES] ^= 1;
+        start();
+        assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
+
+        volume.files.remove(ReadingIndex.FILE);
+        start();
+        assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
+    }
+
+    @Test
+    void neitherAnOldDayThatIsPutBackNorAClockThatGoesBackHidesAReading() throws IOException {
+        read(BILL, "expired", "town");
+        String firstDay = today();
+        byte[] backup = volume.files.get(firstDay);
+        now = now.plus(Duration.ofDays(800));
+        read(BILL, "assessment", "town");
+        now = now.minus(Duration.ofDays(1));
+        read(BILL, "appeal", "town");
+        log.removeOld(now);
+        volume.files.put(firstDay, backup);
+
+        start();
+        assertThat(purposes(BILL)).containsExactly("expired", "assessment", "appeal");
+    }
+
+    @Test
+    void aDamagedLineMakesTheAnswerIncomplete() throws IOException {
+        read(BILL, "assessment", "town");
+        read(BILL, "appeal", "town");
+        volume.files.get(today())[0] ^= 1;
+        assertThat(ReadingLog.isWhole(log.about(Set.of(BILL)), START)).isFalse();
+    }
+}
