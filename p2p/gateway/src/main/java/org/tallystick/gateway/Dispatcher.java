@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -131,12 +132,19 @@ final class Dispatcher {
         Route route = found.stream()
                 .filter(one -> one.method().equals(request.method))
                 .findFirst()
-                .orElseThrow(() -> found.isEmpty()
-                        ? HttpProblem.notFound("such path; /v1/openapi.json lists all")
-                        : new HttpProblem(
-                                405, "MALFORMED", "use " + found.get(0).method()));
+                .orElseThrow(() -> noRoute(request, found));
         route.bind(request, parts);
         return route;
+    }
+
+    private HttpProblem noRoute(GatewayRequest request, List<Route> ofItsPath) {
+        Stream<String> ofFile = files.has(request.path) ? Stream.of("GET") : Stream.empty();
+        List<String> methods = Stream.concat(ofFile, ofItsPath.stream().map(Route::method))
+                .distinct()
+                .toList();
+        return methods.isEmpty()
+                ? HttpProblem.notFound("such path; /v1/openapi.json lists all")
+                : HttpProblem.wrongMethod(methods);
     }
 
     CompletableFuture<Void> authorize(GatewayRequest request) {

@@ -1,6 +1,8 @@
 package org.tallystick.gateway;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -19,16 +21,33 @@ final class HttpProblem extends RuntimeException {
     final int status;
     final String reason;
     private final transient Optional<Documents.NamedRecord> revert;
+    private final transient List<String> allowed;
 
     HttpProblem(int status, String reason, String detail) {
         this(status, reason, detail, Optional.empty());
     }
 
     HttpProblem(int status, String reason, String detail, Optional<Documents.NamedRecord> revert) {
+        this(status, reason, detail, revert, List.of());
+    }
+
+    private HttpProblem(
+            int status, String reason, String detail, Optional<Documents.NamedRecord> revert, List<String> allowed) {
         super(detail, null, false, false);
         this.status = status;
         this.reason = reason;
         this.revert = revert;
+        this.allowed = allowed;
+    }
+
+    /** For a path that has only these methods. HEAD goes with GET, and OPTIONS with every path. */
+    static HttpProblem wrongMethod(List<String> methods) {
+        List<String> allowed = new ArrayList<>(methods);
+        if (methods.contains("GET")) {
+            allowed.add("HEAD");
+        }
+        allowed.add("OPTIONS");
+        return new HttpProblem(405, "MALFORMED", "use " + String.join(" or ", methods), Optional.empty(), allowed);
     }
 
     static HttpProblem notFound(String what) {
@@ -67,6 +86,6 @@ final class HttpProblem extends RuntimeException {
     }
 
     HttpAnswer answer() {
-        return new HttpAnswer(status, "application/problem+json", RecordJson.bytes(document()), false);
+        return new HttpAnswer(status, "application/problem+json", RecordJson.bytes(document()), false, allowed);
     }
 }

@@ -61,6 +61,8 @@ record ResponseWriter(Channel channel, Addresses addresses, Duration keepAlive) 
             response.headers().set("www-authenticate", "Bearer");
         } else if (answer.status() == 429 || answer.status() == 503) {
             response.headers().set("retry-after", "1");
+        } else if (answer.status() == 405) {
+            response.headers().set("allow", String.join(", ", answer.allowed()));
         }
         addHeaders(head, response, answer.type());
         channel.write(response);

@@ -154,6 +154,10 @@ class GatewayApiTest extends GatewayFixture {
                         "501 NO_PROJECTION",
                         "405 MALFORMED",
                         "404 NOT_FOUND");
+        assertThat(get("/v1/contracts/grants/queries/Find").headers().allValues("allow"))
+                .containsExactly("POST, OPTIONS");
+        assertThat(post("/tallystick.js", Map.of()).headers().allValues("allow"))
+                .containsExactly("GET, HEAD, OPTIONS");
     }
 
     @Test
