@@ -25,6 +25,7 @@ final class H2ErasureGuard implements ErasureGuard {
 
     @Override
     public String install(Reference reference) throws SQLException {
+        requireAdministrator();
         String erased = "\"" + sql.connection().getSchema() + "\"." + sql.prefixed(TABLE);
         String stem = String.join(SEPARATOR, "guard", erased, reference.column().toLowerCase(Locale.ROOT), "");
         String schema = schemaOf(reference);
@@ -46,6 +47,17 @@ final class H2ErasureGuard implements ErasureGuard {
                             + reference.table() + " for each row call '" + H2ErasureTrigger.class.getName() + "'");
         }
         return sql.connection().getCatalog() + ", id " + name.substring(stem.length());
+    }
+
+    /** H2 shows other users only their own locks, so {@link #openWriters} would find none. */
+    private void requireAdministrator() throws SQLException {
+        String query =
+                "select 1 from INFORMATION_SCHEMA.USERS where IS_ADMIN and upper(USER_NAME) = upper(current_user)";
+        if (sql.query(query, row -> true).isEmpty()) {
+            throw new SQLException(
+                    "connect to H2 as an administrator, since no other user sees the host's open transactions",
+                    SqlSession.MISMATCH);
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -185,6 +186,38 @@ class H2ProjectionTest extends ProjectionContract {
             await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
             assertThatThrownBy(() -> Town.sql(exact, "insert into Children values ('" + bill + "')"))
                     .hasMessageContaining("has been erased");
+        }
+    }
+
+    @Test
+    void aUserThatCannotSeeOpenTransactionsConfirmsNoErasure() throws Exception {
+        JdbcDataSource owner = new JdbcDataSource();
+        owner.setURL("jdbc:h2:mem:rights");
+        JdbcDataSource restricted = new JdbcDataSource();
+        restricted.setURL("jdbc:h2:mem:rights");
+        restricted.setUser("lists");
+        restricted.setPassword("secret");
+        InMemoryAttachments files = new InMemoryAttachments();
+        try (Connection host = owner.getConnection();
+                Statement statement = host.createStatement()) {
+            statement.execute("create table children (bill varchar); create user lists password 'secret';"
+                    + " grant alter any schema to lists");
+            SqlProjection lists = SqlProjection.into(owner).erasing("children", "bill");
+            lists.createTables(List.of(new Grants()));
+            statement.execute("grant select, insert, update, delete on schema public to lists");
+            try (Ledger ledger = Town.node(directory)
+                    .attachments(files, files)
+                    .service(lists.dataSource(restricted))
+                    .open()) {
+                Hash bill = deposit(ledger);
+                host.setAutoCommit(false);
+                statement.execute("insert into children values ('" + bill + "')");
+
+                Town.decide(ledger, new Erase(List.of(bill)));
+
+                awaitHealth(ledger, "as an administrator");
+                assertThat(isConfirmed(ledger)).isFalse();
+            }
         }
     }
 
