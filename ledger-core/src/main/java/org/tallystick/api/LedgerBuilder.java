@@ -1,6 +1,5 @@
 package org.tallystick.api;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Names;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.OwnThread;
@@ -131,12 +131,12 @@ public final class LedgerBuilder {
      * and keeps what it has until that is erased.
      *
      * @param organisations names as in {@code DataClass}, or {@code "*"} for all; added to those of earlier calls
-     * @throws IllegalArgumentException for an empty name, one above 64 bytes, or more than 63 in all
+     * @throws IllegalArgumentException for a text that {@linkplain Names is no name}, or more than 63 in all
      */
     public LedgerBuilder holdFor(String... organisations) {
         for (String name : organisations) {
-            if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > 64) {
-                throw new IllegalArgumentException("an organisation's name has 1 to 64 bytes");
+            if (!name.equals(AttachmentRecords.EVERY_ORGANISATION)) {
+                Names.require(name, "an organisation's name");
             }
             if (!holdsFor.contains(name) && holdsFor.size() == AttachmentRecords.MAX_CONSENTS - 1) {
                 throw new IllegalArgumentException("a node holds for at most " + holdsFor.size() + " others, or for *");

@@ -124,9 +124,10 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     }
 
     private <T> List<T> each(Setting setting, Function<String, T> reader) {
+        String separator = setting == Setting.HOLD_FOR ? "\\s*,\\s*" : "[,\\s]+"; // a name can have spaces
         return read(
                 setting,
-                text -> Stream.of(text.split("[,\\s]+"))
+                text -> Stream.of(text.split(separator))
                         .filter(item -> !item.isEmpty())
                         .map(reader)
                         .toList());
