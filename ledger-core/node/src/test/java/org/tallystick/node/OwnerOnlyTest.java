@@ -42,7 +42,7 @@ class OwnerOnlyTest {
 
     @Test
     void othersCanReadOnlyTheGenesisAlsoInDirectoriesThatWereOpen() throws Exception {
-        for (String open : List.of("", "store", "store/db", "store/votes", "lists")) {
+        for (String open : List.of("", "store", "store/db", "store/votes", "lists", "attachments")) {
             Files.setPosixFilePermissions(
                     Files.createDirectories(directory.resolve(open)), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
@@ -68,6 +68,9 @@ class OwnerOnlyTest {
         }
 
         assertThat(exposed(directory).toList()).isSubsetOf(settings.path(Setting.GENESIS), bait);
+        assertThat(Files.getPosixFilePermissions(directory.resolve("attachments")))
+                .as("a mount point, which gets the log of readings once the node is a holder")
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(bait).as("where a link in the draft's place led").isEmptyFile();
     }
 }

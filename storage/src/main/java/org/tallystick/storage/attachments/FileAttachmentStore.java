@@ -9,12 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.files.Interrupts;
 import org.tallystick.spi.storage.AttachmentStore;
 
@@ -31,7 +31,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         this.directory = directory.toAbsolutePath();
     }
 
-    /** In a directory of this node alone. */
+    /** In a directory of this node alone, which is closed to other users of the machine when the store is opened. */
     public static FileAttachmentStore at(Path directory) {
         return new FileAttachmentStore(directory);
     }
@@ -40,6 +40,9 @@ public final class FileAttachmentStore implements AttachmentStore {
     public Map<String, Long> open() throws IOException {
         Map<String, Long> sizes = new HashMap<>();
         existed = !Files.notExists(directory); // one that cannot be looked at is not absent
+        if (existed) { // such as a mount point; the log of readings is not encrypted
+            OwnerOnlyFile.restrict(directory);
+        }
         try (Stream<Path> files = existed ? Files.list(directory) : Stream.empty()) {
             for (Path file : files.toList()) {
                 if (file.toString().endsWith(DRAFT)) {
@@ -114,9 +117,7 @@ public final class FileAttachmentStore implements AttachmentStore {
             if (existed) {
                 throw new NoSuchFileException(directory.toString(), null, "the directory has disappeared");
             }
-            if (Files.getFileStore(Files.createDirectories(directory)).supportsFileAttributeView("posix")) {
-                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-            }
+            OwnerOnlyFile.directory(directory);
             sync(directory.getParent());
         }
         existed = true;

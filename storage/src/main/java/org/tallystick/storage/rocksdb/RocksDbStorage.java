@@ -58,8 +58,8 @@ public final class RocksDbStorage implements Storage {
                 directory, options, Optional.of(new StoreWitness(file.toAbsolutePath(), Set.copyOf(declaredLosses))));
     }
 
-    /** Whether a ledger has been kept here; a quarantined one is about to be replaced. */
-    private boolean hasDatabase() {
+    /** Whether the directory has a ledger now, also a quarantined one. Changes nothing, whereas {@link #open} would make one. */
+    public boolean hasDatabase() {
         return !Files.notExists(directory.resolve("db").resolve("CURRENT"))
                 || Files.exists(directory.resolve("db.damaged"));
     }

@@ -19,6 +19,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.objectweb.asm.ClassReader;
 import org.tallystick.contract.Contract;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
 
 /** Finds the contracts in the jars of a directory: their public classes that implement {@link Contract}. */
 final class ContractJars {
@@ -30,7 +32,12 @@ final class ContractJars {
     private ContractJars() {}
 
     /** All jars share one class loader, as contracts ask one another with their classes. It lasts as long as the process. */
-    static List<Contract<?>> load(Path directory) throws IOException {
+    static List<Contract<?>> load(NodeSettings settings) throws IOException {
+        Path directory = settings.path(Setting.CONTRACTS);
+        boolean isExpected = settings.given().containsKey(Setting.CONTRACTS) || Files.isSymbolicLink(directory);
+        if (isExpected && !Files.isDirectory(directory)) {
+            throw settings.wrong(Setting.CONTRACTS, "there is no directory " + directory);
+        }
         ContractJars jars = new ContractJars();
         List<URL> urls = new ArrayList<>();
         try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {

@@ -127,8 +127,7 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            Genesis.Builder builder = NodeSettings.founding(
-                    network, ContractJars.load(program.settings().path(Setting.CONTRACTS)));
+            Genesis.Builder builder = NodeSettings.founding(network, ContractJars.load(program.settings()));
             List<Governor> governors = new ArrayList<>();
             for (Path file : files) {
                 MemberCard card = MemberCard.read(file);

@@ -41,7 +41,7 @@ final class RunCommand implements Local {
         CompletableFuture<Reply> end = new CompletableFuture<>();
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
         NodeSettings settings = program.settingsAsOwner();
-        List<Contract<?>> contracts = ContractJars.load(settings.path(Setting.CONTRACTS));
+        List<Contract<?>> contracts = ContractJars.load(settings);
         AtomicReference<String> told = new AtomicReference<>();
         LedgerBuilder builder = settings.builder(contracts).onHealthChange(health -> {
             String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news

@@ -30,6 +30,9 @@ import picocli.CommandLine.Parameters;
 
 /** Backup, restore, check and repair of the store. */
 final class StoreCommands {
+    /** The directories of a store. The database comes last, since a node takes the store for whole once that is there. */
+    private static final List<String> PARTS = List.of("votes", "db");
+
     private StoreCommands() {}
 
     @Command(name = "backup", description = "Write the running node's store into a new file, without keys.")
@@ -81,8 +84,10 @@ final class StoreCommands {
             NodeSettings settings = program.settingsAsOwner();
             Genesis genesis = settings.genesis();
             Path store = settings.storage().directory();
-            if (Files.exists(store)) {
-                throw Exit.IN_USE.because(store + " exists; stop the node and move it away first");
+            if (settings.storage().hasDatabase()
+                    || PARTS.stream().map(store::resolve).anyMatch(Files::exists)) {
+                throw Exit.IN_USE.because(
+                        store + " has a store; stop the node and move it away first, or all that a mount point has");
             }
             if (!Files.exists(file)) {
                 throw new NoSuchFileException(file.toString());
@@ -92,7 +97,9 @@ final class StoreCommands {
                 if (lock.tryLock() == null) {
                     throw Exit.IN_USE.because("another process restores " + store);
                 }
-                restoreWhole(settings.file("restoring"), store, genesis);
+                Path draft =
+                        Files.exists(store) ? store.resolve("restoring") : settings.file("restoring"); // on its volume
+                restoreWhole(draft, store, genesis);
             }
             return Reply.ok(
                     "Restored. Next: tallystick run\nA validator votes again after: tallystick propose epoch",
@@ -106,9 +113,20 @@ final class StoreCommands {
             OwnerOnlyFile.directory(draft);
             try {
                 LedgerStores.restore(file, RocksDbStorage.at(draft.resolve("store")), genesis);
-                Files.move(draft.resolve("store"), store);
+                moveInto(draft.resolve("store"), store);
             } finally {
                 deleteTree(draft);
+            }
+        }
+
+        /** A mount point cannot be replaced, so it gets the parts. */
+        private static void moveInto(Path restored, Path store) throws IOException {
+            if (!Files.exists(store)) {
+                Files.move(restored, store);
+                return;
+            }
+            for (String part : PARTS) {
+                Files.move(restored.resolve(part), store.resolve(part));
             }
         }
 
@@ -126,6 +144,10 @@ final class StoreCommands {
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.settingsAsOwner();
+            if (!settings.storage().hasDatabase()) { // the check would make one, and so hide that it was absent
+                throw Exit.USAGE.because(
+                        "there is no store in " + settings.storage().directory() + "; is its volume mounted?");
+            }
             StoreReport report = LedgerStores.verify(
                     RocksDbStorage.at(settings.storage().directory().toRealPath()), settings.genesis(), true);
             return findings(

@@ -1,14 +1,20 @@
 package org.tallystick.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.tallystick.api.Ledger;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
 
 /** A node's directory as sudo and volumes that are not mounted leave it. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
@@ -19,6 +25,33 @@ class DirectoryMistakesTest extends Terminal {
         Files.createSymbolicLink(home.resolve(Tallystick.FILE), directory.resolve("unmounted/settings"));
 
         assertThat(type("a", "run").err()).contains("is a link to a file that does not exist");
+    }
+
+    @Test
+    void noLedgerIsFoundedWithoutTheContractsOfAnAbsentDirectory() {
+        environment.put("TALLYSTICK_CONTRACTS", "unmounted");
+
+        assertThat(type("a", "found towns a/card.json").err()).contains("change the setting contracts");
+    }
+
+    @Test
+    void anEmptyMountPointIsNotMadeIntoAStoreByACheckButTakesABackup() throws Exception {
+        Path home = directory.resolve("a");
+        NodeSettings settings = new NodeSettings(
+                "",
+                Map.of(Setting.DIRECTORY, home.toString(), Setting.DEVELOPMENT, "true", Setting.LISTEN, "127.0.0.1:0"));
+        try (Ledger ledger = settings.builder(List.of()).open()) {
+            ledger.operations().backup(directory.resolve("backup")).join();
+        }
+        Files.move(home.resolve("store"), directory.resolve("unmounted"));
+        Files.createDirectories(home.resolve("store/lost+found"));
+
+        assertThat(type("a", "verify").err()).contains("there is no store");
+        assertThatThrownBy(() -> settings.builder(List.of()).open().close()).hasMessageContaining("Mount its volume");
+
+        ok("a", "restore backup");
+        assertThat(ok("a", "verify")).contains("Damaged: 0");
+        assertThat(type("a", "restore backup").exit()).isEqualTo(Exit.IN_USE);
     }
 
     @Test
