@@ -2,7 +2,6 @@ package org.tallystick.contract.access;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.Call;
@@ -60,9 +59,6 @@ public final class AccessContract extends RecordContract {
             "attachments",
             Genesis.MEMBERS_CONTRACT.name(),
             Genesis.REGISTRY_CONTRACT.name());
-
-    private static final int MAX_REQUESTS = 128;
-    private static final int MAX_REQUESTS_EACH = 8;
 
     /** How many holders one answer lists. */
     public static final int MAX_HOLDERS = 100;
@@ -169,6 +165,9 @@ public final class AccessContract extends RecordContract {
             RoleNames.requireScope(scope);
         }
     }
+
+    /** The account that granted a guest a role, in the widest scope that has it; empty unless it is held as a guest. */
+    public record SponsorOf(RequireRole role) implements Query<Optional<AccountId>> {}
 
     /** The holders of a role, those included whose time is over; at most {@link #MAX_HOLDERS}, after one if it is given. */
     public record HoldersOf(@MaxBytes(32) String role, Optional<Holder> after) implements Query<List<Held>> {}
@@ -335,13 +334,14 @@ public final class AccessContract extends RecordContract {
         query(StopRequestsFor.class, (ask, state) -> requests(state, ask.contract()));
 
         query(RequireRunning.class, (ask, state) -> {
-            requireRunning(state, ask);
+            stops(state, ask.contract()).requireRunning(ask.call(), ask.at());
             return null;
         });
         query(RequireRole.class, (ask, state) -> {
             require(state, ask.account(), ask.role(), ask.scope(), ask.amount(), ask.at());
             return null;
         });
+        query(SponsorOf.class, (of, state) -> sponsor(state, of.role()));
         query(HoldersOf.class, (of, state) -> {
             StateMap<Holder, Terms>.Slice all = holders.entries(state).under(of.role());
             return of.after().map(all::after).orElse(all).first(MAX_HOLDERS).stream()
@@ -384,6 +384,17 @@ public final class AccessContract extends RecordContract {
                 && !hasLapsed(state, holder);
     }
 
+    /** The widest scope decides, or the admin of a narrow one could make another's guest its own. */
+    private Optional<AccountId> sponsor(StateReader state, RequireRole ask) {
+        return RoleNames.scopesCovering(ask.scope()).stream()
+                .map(scope -> new Holder(ask.role(), ask.account(), scope))
+                .filter(holder -> holds(state, holder, ask.amount(), ask.at()))
+                .reduce((narrower, wider) -> wider)
+                .flatMap(holder -> bases.get(state, holder))
+                .map(RoleBasis::account)
+                .filter(account -> !account.equals(ask.account()));
+    }
+
     private boolean hasLapsed(StateReader state, Holder holder) {
         return bases.get(state, holder).filter(basis -> basis.hasLapsed(state)).isPresent();
     }
@@ -403,19 +414,12 @@ public final class AccessContract extends RecordContract {
         }
         requireCall(context, call.veto().contract(), call.halt().call());
         String organisation = call.veto().organisation();
-        List<StopRequest> all = new ArrayList<>(requests(context, call.veto().contract()));
-        all.removeIf(one -> !isStopper(context, one.account(), one.organisation())
-                || !one.halt().until().isAfter(context.timestamp())
-                || (one.organisation().equals(organisation)
-                        && one.halt().call().equals(call.halt().call())));
-        long own = all.stream()
-                .filter(one -> one.organisation().equals(organisation))
-                .count();
-        if (all.size() == MAX_REQUESTS || own == MAX_REQUESTS_EACH) {
-            throw new ContractRevert(new TooManyRequests());
-        }
-        all.add(new StopRequest(organisation, context.sender(), call.halt()));
-        setRequests(context, call.veto(), all);
+        List<StopRequest> standing = Stops.standing(
+                requests(context, call.veto().contract()),
+                request -> isStopper(context, request.account(), request.organisation()),
+                context.timestamp());
+        StopRequest request = new StopRequest(organisation, context.sender(), call.halt());
+        setRequests(context, call.veto(), Stops.with(standing, request));
         context.emit(new StopWanted(call.veto(), call.halt()));
     }
 
@@ -448,14 +452,6 @@ public final class AccessContract extends RecordContract {
                 new MissingRole(context.sender(), STOPPER, organisation, Amount.ZERO));
     }
 
-    private void requireRunning(StateReader state, RequireRunning ask) throws ContractRevert {
-        for (Halt halt : stops(state, ask.contract()).halts()) {
-            if (ask.at().isBefore(halt.until()) && Stops.covers(halt, ask.call())) {
-                throw new ContractRevert(new Stopped(halt.reason(), halt.until()));
-            }
-        }
-    }
-
     private static void requireGovernors(CallContext context) throws ContractRevert {
         require(context.sender().equals(GovernanceContract.ACCOUNT), new GovernorsOnly());
     }
@@ -481,14 +477,11 @@ public final class AccessContract extends RecordContract {
 
     private void require(StateReader state, AccountId account, String role, String scope, Amount amount, Instant now)
             throws ContractRevert {
-        boolean has = role.equals(ROOT) && account.equals(GovernanceContract.ACCOUNT);
-        String covering = scope;
-        while (!has) {
-            has = holds(state, new Holder(role, account, covering), amount, now);
-            if (!has && covering.isEmpty()) {
-                throw new ContractRevert(new MissingRole(account, role, scope, amount));
-            }
-            covering = covering.substring(0, Math.max(covering.lastIndexOf('/'), 0));
+        boolean has = (role.equals(ROOT) && account.equals(GovernanceContract.ACCOUNT))
+                || RoleNames.scopesCovering(scope).stream()
+                        .anyMatch(covering -> holds(state, new Holder(role, account, covering), amount, now));
+        if (!has) {
+            throw new ContractRevert(new MissingRole(account, role, scope, amount));
         }
     }
 }

@@ -1,5 +1,8 @@
 package org.tallystick.contract.access;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** The form of roles and scopes. Each check throws {@link IllegalArgumentException}. */
 final class RoleNames {
     private RoleNames() {}
@@ -8,6 +11,17 @@ final class RoleNames {
         if (role.isEmpty()) {
             throw new IllegalArgumentException("a role has a name");
         }
+    }
+
+    /** A scope and all that cover it, from the narrowest to the empty one. */
+    static List<String> scopesCovering(String scope) {
+        List<String> scopes = new ArrayList<>(List.of(scope));
+        String covering = scope;
+        while (!covering.isEmpty()) {
+            covering = covering.substring(0, Math.max(covering.lastIndexOf('/'), 0));
+            scopes.add(covering);
+        }
+        return scopes;
     }
 
     static void requireScope(String scope) {

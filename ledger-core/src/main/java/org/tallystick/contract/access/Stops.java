@@ -4,6 +4,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract.Halt;
 import org.tallystick.contract.access.AccessContract.StopRequest;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -18,8 +23,64 @@ import org.tallystick.contract.governance.GovernanceContract;
 record Stops(List<Halt> halts, Instant since, long millisBefore) {
     static final Stops NONE = new Stops(List.of(), Instant.EPOCH, 0);
 
-    static boolean covers(Halt halt, String call) {
+    private static final int MAX_REQUESTS = 128;
+    private static final int MAX_REQUESTS_EACH = 8;
+
+    private static boolean covers(Halt halt, String call) {
         return halt.call().isEmpty() || halt.call().equals(call);
+    }
+
+    /**
+     * The requests that still count. One whose sender is no stopper any more is cut down to the stops in which it takes part.
+     * So it begins, widens and prolongs no stop, and a third organisation ends none by making a request.
+     */
+    static List<StopRequest> standing(List<StopRequest> requests, Predicate<StopRequest> isOfStopper, Instant now) {
+        List<StopRequest> open = requests.stream()
+                .filter(request -> request.halt().until().isAfter(now))
+                .toList();
+        List<StopRequest> standing = new ArrayList<>();
+        for (StopRequest request : open) {
+            standing.addAll(isOfStopper.test(request) ? List.of(request) : partsInForce(request, open));
+        }
+        return standing;
+    }
+
+    /** A request for each call that this one stops together with another, until that stop ends. */
+    private static List<StopRequest> partsInForce(StopRequest request, List<StopRequest> all) {
+        Halt halt = request.halt();
+        SortedMap<String, Instant> ends = new TreeMap<>();
+        for (StopRequest other : all) {
+            if (seconds(other, request) || seconds(request, other)) {
+                String call = halt.call().isEmpty() ? other.halt().call() : halt.call();
+                Instant end = earlier(halt.until(), other.halt().until());
+                ends.merge(call, end, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            }
+        }
+        List<StopRequest> parts = new ArrayList<>();
+        ends.forEach((call, end) -> parts.add(
+                new StopRequest(request.organisation(), request.account(), new Halt(call, halt.reason(), end))));
+        return parts;
+    }
+
+    /** The requests with a new one, which replaces those of its organisation for the same call. */
+    static List<StopRequest> with(List<StopRequest> requests, StopRequest added) throws ContractRevert {
+        Predicate<StopRequest> isOwn = request -> request.organisation().equals(added.organisation());
+        List<StopRequest> all = new ArrayList<>(requests);
+        all.removeIf(
+                isOwn.and(request -> request.halt().call().equals(added.halt().call())));
+        if (all.size() >= MAX_REQUESTS || all.stream().filter(isOwn).count() >= MAX_REQUESTS_EACH) {
+            throw new ContractRevert(new AccessContract.TooManyRequests());
+        }
+        all.add(added);
+        return all;
+    }
+
+    void requireRunning(String call, Instant at) throws ContractRevert {
+        for (Halt halt : halts) {
+            if (at.isBefore(halt.until()) && covers(halt, call)) {
+                throw new ContractRevert(new AccessContract.Stopped(halt.reason(), halt.until()));
+            }
+        }
     }
 
     long millisUntil(Instant now) {

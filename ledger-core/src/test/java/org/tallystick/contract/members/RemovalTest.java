@@ -394,6 +394,40 @@ class RemovalTest {
         bench.query(new AccessContract.RequireRunning("token", "", bench.now()));
     }
 
+    private void stop(AccountId stopper, String organisation, String call, int days) throws ContractRevert {
+        AccessContract.Halt halt =
+                new AccessContract.Halt(call, "leak", bench.now().plus(Duration.ofDays(days)));
+        bench.call(stopper, new AccessContract.Stop(new AccessContract.Veto("token", organisation), halt));
+    }
+
+    private boolean runs(String call, int inDays) {
+        try {
+            bench.query(
+                    new AccessContract.RequireRunning("token", call, bench.now().plus(Duration.ofDays(inDays))));
+            return true;
+        } catch (ContractRevert e) {
+            return false;
+        }
+    }
+
+    @Test
+    void aThirdStopperCannotEndOrWidenAStopWhoseStopperHasLeft() throws ContractRevert {
+        decide(grant("stopper", clerk, "delft"), grant("stopper", breda, "breda"), grant("stopper", assen, "assen"));
+        stop(clerk, "delft", "", 10);
+        stop(breda, "breda", "Transfer", 5);
+        decide(new RemoveAccount("delft", clerk));
+
+        stop(assen, "assen", "", 20);
+        assertThat(runs("Issue", 0)).as("a call that was not stopped").isTrue();
+        assertThat(runs("Transfer", 6)).as("after the end of the stop").isTrue();
+
+        bench.call(assen, new AccessContract.Resume(new AccessContract.Veto("token", "assen")));
+        assertThat(runs("Transfer", 4)).as("the stop in force").isFalse();
+
+        bench.call(breda, new AccessContract.Resume(new AccessContract.Veto("token", "breda")));
+        assertThat(runs("Transfer", 0)).isTrue();
+    }
+
     @Test
     void anOrganisationCannotPassForAnother() {
         assertReverts("ConfusableName", () -> decide(new AdmitOrganisation("De1ft")));

@@ -37,6 +37,9 @@ final class Readers {
     /** The most that a check is charged. Longer ones have waited for the node, behind the queries of other payers. */
     private static final double MAX_CHECK_MILLIS = 1;
 
+    /** A group that no organisation can be named after. */
+    private static final String GUESTS_OF_GOVERNORS = "/";
+
     private static final int MAX_SESSIONS = 2_000;
     private static final int MAX_SCOPES_A_SESSION = 16;
     private static final int MAX_SCOPE = 64;
@@ -217,10 +220,21 @@ final class Readers {
             payer = GatewayPayer.of(Tier.RESERVED, organisation.get(), account);
         } else if (named || (entitled && !hasMembers)) {
             payer = GatewayPayer.alone(Tier.MEMBER, account);
-        } else if (entitled || organisation.isPresent()) {
-            payer = GatewayPayer.of(Tier.MEMBER, organisation.orElse("/"), account); // no organisation has that name
+        } else if (organisation.isPresent()) {
+            payer = GatewayPayer.of(Tier.MEMBER, organisation.get(), account);
+        } else if (entitled) {
+            payer = GatewayPayer.of(Tier.MEMBER, groupOfGuest(account, scope), account);
         }
         return new Decision(at, account, entitled, Optional.ofNullable(payer));
+    }
+
+    /** The organisation that let a guest read. It can make any number of guests, so they use its share. */
+    private String groupOfGuest(AccountId guest, String scope) {
+        return ledger.query(new AccessContract.SponsorOf(role(guest, HttpGateway.ROLE, scope)))
+                .join()
+                .flatMap(sponsor -> ledger.query(new MembersContract.OrganisationOf(sponsor))
+                        .join())
+                .orElse(GUESTS_OF_GOVERNORS);
     }
 
     /**
@@ -247,11 +261,15 @@ final class Readers {
                 .isPresent();
     }
 
+    /** A scope that is too long for a grant is covered by the same grants as its beginning. */
+    private AccessContract.RequireRole role(AccountId account, String role, String scope) {
+        return scope.length() > MAX_SCOPE
+                ? role(account, role, scope.substring(0, scope.lastIndexOf('/')))
+                : new AccessContract.RequireRole(account, role, scope, Amount.ZERO, ledger.now());
+    }
+
     private boolean hasRole(AccountId account, String role, String scope) {
-        if (scope.length() > MAX_SCOPE) {
-            return hasRole(account, role, scope.substring(0, scope.lastIndexOf('/')));
-        }
-        Query<?> required = new AccessContract.RequireRole(account, role, scope, Amount.ZERO, ledger.now());
+        Query<?> required = role(account, role, scope);
         return ledger.records(AccessContract.ID)
                 .filter(access ->
                         ledger.query(access.id(), access.encode(required)).join() instanceof QueryResult.Answer)

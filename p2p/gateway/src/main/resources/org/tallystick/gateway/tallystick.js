@@ -684,7 +684,7 @@ export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries 
 
 /** SHA-256 of the schemas of the built-in contracts, as compact JSON without labels. They never change. */
 const BUILT_IN = new Map([
-  ['access', '260d5480bea631d5cce01ec30350d56a757ffd0e21d8e6e388ea7963f541b503'],
+  ['access', 'c93efc69ba1a0e91baaf4d45ca10891c278627b5f767336e035a9cedc23fb7c7'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
   ['attachments', '57dddb68b8859c6a39b3f0ca2bb123ff82f615a395865033483d9c4fbef0c213'],
   ['governance', '2debe11ffb2b5d3439bea5bbd68821d19975e1675a9cb53e135c0b28116a6c8e'],

@@ -224,7 +224,7 @@ export const DUTCH_NAMES = new Map(Object.entries({
   reason: 'reden', name: 'naam', organisation: 'organisatie', key: 'sleutel', keys: 'sleutels', value: 'waarde', threshold: 'drempel',
   proposal: 'voorstel', proposals: 'voorstellen', proposer: 'indiener', call: 'opdracht', version: 'versie', height: 'blok',
   Issue: 'uitgeven', Issued: 'uitgegeven', Transfer: 'overmaken', Transferred: 'overgemaakt', BalanceOf: 'saldo', AssetOf: 'tegoed',
-  Grant: 'toekennen', GrantToGuest: 'toekennen aan gast',
+  Grant: 'toekennen', GrantToGuest: 'toekennen aan gast', SponsorOf: 'gastheer',
   Granted: 'toegekend', Revoke: 'intrekken', Revoked: 'ingetrokken', Stop: 'stilleggen', Resume: 'hervatten',
   Propose: 'voorstellen', Approve: 'goedkeuren', Execute: 'uitvoeren', Retract: 'goedkeuring intrekken', Withdraw: 'terugtrekken',
   Proposed: 'voorgesteld', Approved: 'goedgekeurd', Executed: 'uitgevoerd', Postponed: 'uitgesteld', Scheduled: 'gepland',

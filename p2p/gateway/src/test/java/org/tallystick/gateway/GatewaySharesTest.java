@@ -226,6 +226,39 @@ class GatewaySharesTest extends GatewayFixture {
         assertThat(figure("places", "streams", "reserved")).isEqualTo(1);
     }
 
+    @Test
+    void theGuestsOfAnOrganisationUseItsShare() throws Exception {
+        gateway.limits(new GatewayLimits(10, 100_000, NEVER));
+        open(Town.node(directory, Genesis.Builder::closedNetwork));
+        PrivateKey sponsor = Town.key(20);
+        PrivateKey auditor = Town.key(30);
+        Town.decide(
+                ledger,
+                new MembersContract.AdmitOrganisation("delft"),
+                new MembersContract.AdmitAccount("delft", Town.id(sponsor)),
+                new AccessContract.Grant(
+                        new AccessContract.Holder(AccessContract.ROOT, Town.id(sponsor), ""),
+                        AccessContract.Terms.UNLIMITED),
+                invitation(sponsor),
+                invitation(auditor));
+        for (int guest = 21; guest <= 25; guest++) {
+            ledger.account(sponsor).call(invitation(Town.key(guest))).join().resultOrThrow();
+            assertThat(statusLeftOpen(from(HOSTILE, streamOf(Town.key(guest))))).isEqualTo("200");
+        }
+
+        assertThat(statusLeftOpen(from(HOSTILE, streamOf(auditor))))
+                .as("a guest of the governors")
+                .isEqualTo("200");
+        assertThat(statusLeftOpen(from(HOSTILE, streamOf(sponsor))))
+                .as("no second share")
+                .isEqualTo("503");
+    }
+
+    private static AccessContract.GrantToGuest invitation(PrivateKey guest) {
+        return new AccessContract.GrantToGuest(
+                new AccessContract.Holder(HttpGateway.ROLE, Town.id(guest), ""), AccessContract.Terms.UNLIMITED);
+    }
+
     private String streamOf(PrivateKey key) {
         String statement = statement(gateway.uri(), Town.id(key), 300, key);
         return STREAM.replace("\n\n", "\nAuthorization: Bearer " + statement + "\n\n");
