@@ -175,6 +175,15 @@ public final class AttachmentsContract extends AttachmentRecords {
                         .findFirst();
     }
 
+    /**
+     * Whether a holder's node still belongs to the organisation for which its class named it. Being admitted is not enough, as
+     * any gatekeeper can admit the key of a node that was removed.
+     */
+    public static boolean isOfItsOrganisation(Custodian holder, Optional<Directory> members, ValidatorSet validators) {
+        return organisationOf(new NodeId(holder.node()), members, validators)
+                .equals(Optional.of(holder.organisation()));
+    }
+
     private static Optional<Directory> members(SystemContext context) throws ContractRevert {
         return context.hasCall(MembersContract.ID.name(), "")
                 ? Optional.of(context.query(new MembersContract.AllMembers()))
@@ -253,9 +262,12 @@ public final class AttachmentsContract extends AttachmentRecords {
         Bytes message = call.deposit().message(context.chainId());
         Optional<Directory> members = members((SystemContext) context);
         ValidatorSet validators = ((SystemContext) context).config().validators();
+        List<PublicKey> entitled = rules.present().stream()
+                .filter(holder -> isOfItsOrganisation(holder, members, validators))
+                .map(Custodian::node)
+                .toList();
         List<PublicKey> signed = call.deposit().custody().stream()
-                .filter(one -> organisationOf(new NodeId(one.key()), members, validators)
-                        .isPresent())
+                .filter(one -> entitled.contains(one.key()))
                 .filter(one -> context.verify(one.key(), message, one.signature()))
                 .map(TransactionSignature::key)
                 .toList();

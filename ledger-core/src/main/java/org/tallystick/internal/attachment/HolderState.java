@@ -34,6 +34,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /** What the parts of the attachment service share: the node, the files, and whether they may be served. Thread-safe. */
@@ -168,15 +169,16 @@ final class HolderState {
         return rules(entry.terms().dataClass());
     }
 
-    /** A node that is no longer a member counts as a former holder. */
+    /** A node that has left the organisation for which the class named it counts as a former holder. */
     ClassRules rules(DataClass of) throws IOException {
         ClassRules set = ask(new RulesOf(of));
         Optional<Directory> members = members();
+        ValidatorSet validators = ledger.config().validators();
         return new ClassRules(
                 set.days(),
                 set.callOffHours(),
                 set.holders().stream()
-                        .map(one -> organisationOf(one.node(), members).isPresent()
+                        .map(one -> AttachmentsContract.isOfItsOrganisation(one, members, validators)
                                 ? one
                                 : new Custodian(
                                         one.node(),

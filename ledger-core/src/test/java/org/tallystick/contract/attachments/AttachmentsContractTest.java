@@ -159,6 +159,15 @@ class AttachmentsContractTest {
         return deposit.commitment();
     }
 
+    @Test
+    void aRemovedNodeIsNoHolderAgainWhenAnotherOrganisationAdmitsItsKey() throws ContractRevert {
+        NodeId stolen = new NodeId(node("neighbour"));
+        decide(new MembersContract.RemoveNode("neighbour", stolen));
+        decide(new MembersContract.AdmitNode("archive", stolen));
+
+        assertThatThrownBy(() -> register(BILLS)).hasMessageContaining("NoCustody");
+    }
+
     private long erase(Hash... commitments) throws ContractRevert {
         return bench.call(officer, new Erase(List.of(commitments)));
     }
