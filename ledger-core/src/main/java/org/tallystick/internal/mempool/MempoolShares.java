@@ -27,8 +27,11 @@ import org.tallystick.model.Transaction;
 final class MempoolShares {
     private static final Room RESERVED = new Room(64, 512 << 10);
 
-    /** For how long after its last transaction a payer is expected to send another. */
-    private static final long ACTIVE_MS = 2_000;
+    /**
+     * For how long after its last transaction a payer is expected to send another. Blocks stay small meanwhile, so with a long
+     * time a rare call of one organisation would hold back a busy one without pause.
+     */
+    private static final long ACTIVE_MS = 100;
 
     /** A bound on transactions and their bytes. */
     private record Room(int count, long bytes) {

@@ -156,6 +156,19 @@ class HostileMemberTest {
     }
 
     @Test
+    void aRareCallOfAnotherOrganisationDoesNotHoldBackABusyOne() {
+        SimFlood busy = honest.get(0);
+        hostile.begin(1, 3 * SECOND);
+        cluster.run(SECOND);
+
+        busy.begin(100, SECOND + SECOND / 2);
+        cluster.run(2 * SECOND);
+
+        assertThat(busy.finals()).isEqualTo(busy.wanted());
+        assertThat(busy.quantile(0.5)).isLessThan(SECOND / 4);
+    }
+
+    @Test
     void aStopOfTheFloodersOwnOfficerIsFinalWithinTwoSeconds() {
         hostile.begin(2_000, 2 * SECOND);
         cluster.run(SECOND);
