@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.tallystick.api.CallResult;
@@ -22,11 +23,13 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
@@ -109,15 +112,7 @@ final class GovernanceCommands {
                                             .orElseThrow(() -> Exit.CONTRACTS.because("no jar had " + words.get(1)
                                                     + " when this node started; add it, and restart")),
                                     0));
-                case "admit 1" -> {
-                    String name = card().validator().name();
-                    yield List.of(
-                            new MembersContract.AdmitOrganisation(name),
-                            new MembersContract.AdmitNode(
-                                    name, card().validator().node()),
-                            new MembersContract.AdmitAccount(
-                                    name, card().governor().account()));
-                }
+                case "admit 1" -> admission(ledger, card());
                 case "add 1" -> List.of(new Change.AddValidator(card().validator()));
                 case "replace 2" ->
                     List.of(new Change.ReplaceValidator(
@@ -138,6 +133,38 @@ final class GovernanceCommands {
                     List.of(new Change.SetParameters(ledger.config().parameters()));
                 default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
             };
+        }
+
+        /** A newcomer writes its own card, and the governors' admission would take any key from its organisation. */
+        private static List<Call<?>> admission(Ledger ledger, MemberCard card) {
+            String name = card.validator().name();
+            NodeId node = card.validator().node();
+            AccountId account = card.governor().account();
+            if (ledger.genesis().lists(MembersContract.ID)) {
+                Directory members =
+                        ledger.query(new MembersContract.AllMembers()).join();
+                Optional<String> ownerOfNode = members.organisations().stream()
+                        .filter(member -> member.nodes().contains(node))
+                        .map(Directory.Organisation::name)
+                        .findFirst();
+                requireNoOtherOwner("node", ownerOfNode, name);
+                requireNoOtherOwner(
+                        "account",
+                        ledger.query(new MembersContract.OrganisationOf(account))
+                                .join(),
+                        name);
+            }
+            return List.of(
+                    new MembersContract.AdmitOrganisation(name),
+                    new MembersContract.AdmitNode(name, node),
+                    new MembersContract.AdmitAccount(name, account));
+        }
+
+        private static void requireNoOtherOwner(String what, Optional<String> owner, String name) {
+            if (owner.isPresent() && !owner.get().equals(name)) {
+                throw Exit.REJECTED.because("the card's " + what + " belongs to " + SafeText.quote(owner.get())
+                        + "; ask for another card, or move it on purpose with propose call members");
+            }
         }
 
         private static int count(String word) {
