@@ -154,7 +154,8 @@ final class ContractCommands {
             }
             Object answer = call.answer(result.resultOrThrow());
             return Reply.ok(
-                    "Final in block " + receipt.height() + "." + (answer == null ? "" : " Answer:\n" + shown(answer)),
+                    "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + "."
+                            + (answer == null ? "" : " Answer:\n" + shown(answer)),
                     "id",
                     receipt.transactionId(),
                     "height",

@@ -69,6 +69,8 @@ final class StoreCommands {
                     checkpoint.id(),
                     "height",
                     "" + checkpoint.height(),
+                    "epoch",
+                    "" + checkpoint.config().epoch(),
                     "block",
                     checkpoint.block());
         }

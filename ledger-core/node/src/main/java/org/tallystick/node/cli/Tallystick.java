@@ -51,6 +51,7 @@ import picocli.CommandLine.ScopeType;
             StatusCommand.class,
             ContractCommands.MakeCall.class,
             ContractCommands.AskQuery.class,
+            ProveCommand.class,
             GovernanceCommands.ProposeCalls.class,
             GovernanceCommands.CastVote.class,
             RecoverCommand.class,

@@ -28,14 +28,17 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.JsonText;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
@@ -44,8 +47,10 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
 
-/** The program's commands and settings for governors, recoveries and checkpoints. Each test leaves one governor, "chair". */
+/** The program's commands and settings for governors, recoveries and proofs. Each test leaves one governor, "chair". */
 @Timeout(300)
 class AuthorityCommandsTest {
     private static final String FORGERY = "\u001b[2J\r\nIt has been carried out.\u202e\u009b";
@@ -231,6 +236,35 @@ class AuthorityCommandsTest {
                 until(() -> follower.head().hash().equals(checkpoint.block()));
             }
         }
+    }
+
+    @Test
+    void aCallAndAQueryAreProvenToAReaderWithALaterCheckpoint() throws Exception {
+        String called = type(Exit.OK, "call", "token", "Issue", "symbol=EUR", "to=" + chair.id(), "amount=7");
+        String transaction = called.split("as transaction |\\.")[1];
+        Hash asset = TokenContract.assetId(chair.id(), "EUR");
+        decide("propose", "epoch");
+        chair.call(new GovernanceContract.Withdraw()).join().resultOrThrow();
+        String epoch = JsonText.parse(type(Exit.OK, "checkpoint", "later", "--json"))
+                .members()
+                .get("epoch")
+                .text();
+
+        type(Exit.OK, "prove", "old.proof", transaction);
+        type(Exit.OK, "prove", "call.proof", transaction, "--since", epoch);
+        type(Exit.OK, "prove", "query.proof", "token", "BalanceOf", "asset=" + asset, "account=" + chair.id());
+
+        assertThat(verify("old.proof")).isNotInstanceOf(VerificationResult.Verified.class);
+        assertThat(verify("call.proof")).isInstanceOf(VerificationResult.Verified.class);
+        assertThat(verify("query.proof")).isInstanceOf(VerificationResult.Verified.class);
+        assertThat(type(Exit.USAGE, "prove", "call.proof", transaction)).contains("exists");
+        assertThat(type(Exit.REJECTED, "prove", "none.proof", asset.toHex())).contains("there is no proof");
+        assertThat(directory.resolve("none.proof")).doesNotExist();
+    }
+
+    private static VerificationResult verify(String proof) throws IOException {
+        return LightClient.at(ledger.governance().checkpoint(), new BftEngine()::finalityVerifier)
+                .verify(Bytes.wrap(Files.readAllBytes(directory.resolve(proof))));
     }
 
     @Test

@@ -1,0 +1,63 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.JdkProvider;
+import org.tallystick.crypto.OwnerOnlyFile;
+import org.tallystick.model.Hash;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.schema.ContractSchema;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes a proof file. The proof of the query {@code ReceiptOf} is the receipt of an erasure. */
+@Command(name = "prove", description = "Write a proof of a transaction or a query into a new file.")
+final class ProveCommand implements Remote {
+    @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the reader's checkpoint.")
+    private long sinceEpoch;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "The proof.")
+    private Path file;
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "SUBJECT",
+            description = "A transaction's id, or a query as CONTRACT NAME FIELD=VALUE...")
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public Reply run(RunningNode node) throws IOException, MalformedException {
+        ProofResult result =
+                node.ledger().prove(request(node).since(sinceEpoch)).join();
+        if (!(result instanceof ProofResult.Made made)) {
+            throw Exit.REJECTED.because("there is no proof: " + reason(result));
+        }
+        OwnerOnlyFile.create(file, made.proof().toBytes().toArray(), JdkProvider.random());
+        return Reply.ok(file + " has the proof. verify.sh says what it proves.", "file", file);
+    }
+
+    private ProofRequest request(RunningNode node) throws MalformedException {
+        if (words.size() == 1 && words.get(0).matches("[0-9a-f]{64}")) {
+            return ProofRequest.transaction(Hash.fromHex(words.get(0)));
+        }
+        ContractCommands.Typed query = ContractCommands.Typed.of(node, words, ContractSchema::queries);
+        return ProofRequest.answer(query.contract(), query.encoded());
+    }
+
+    private static String reason(ProofResult result) {
+        if (result instanceof ProofResult.NotFinalYet pending) {
+            return pending.message();
+        } else if (result instanceof ProofResult.Pruned pruned) {
+            return pruned.message();
+        }
+        return ((ProofResult.Unknown) result).message();
+    }
+}
