@@ -49,11 +49,11 @@ public record MembershipPreview(
             }
         }
 
-        /** The ledger would tolerate no faulty validator. */
+        /** With its changed validators the ledger would tolerate no faulty validator. */
         record ToleratesNone(int validators) implements Warning {
             @Override
             public String message() {
-                return "with " + validators + " validators the ledger would stall as soon as one of them fails";
+                return "the ledger would stall as soon as one validator of " + validators + " fails";
             }
         }
 
@@ -81,7 +81,9 @@ public record MembershipPreview(
         if (after.faulty() < before.faulty()) {
             warnings.add(new Warning.ToleratesFewer(before.faulty(), after.faulty()));
         }
-        if (after.faulty() == 0) {
+        boolean changesValidators =
+                !config.validators().validators().equals(inForce.validators().validators());
+        if (changesValidators && after.faulty() == 0) {
             warnings.add(new Warning.ToleratesNone(after.validators()));
         }
         int staying = after.validators() - newcomers.size();

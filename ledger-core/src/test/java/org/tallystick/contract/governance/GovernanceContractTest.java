@@ -340,6 +340,10 @@ class GovernanceContractTest {
                 .containsExactly(
                         new MembershipPreview.Warning.ToleratesFewer(1, 0),
                         new MembershipPreview.Warning.ToleratesNone(3));
+        assertThat(MembershipPreview.of(fewer.config(), List.of(new Change.SetDelay(1)))
+                        .warnings())
+                .as("of a change that leaves the validators as they are")
+                .isEmpty();
         MembershipPreview more = MembershipPreview.of(genesis, List.of(new Change.AddValidator(validator(4))));
         assertThat(more.newcomers()).containsExactly(validator(4));
         assertThat(more.warnings()).isEmpty();

@@ -52,6 +52,19 @@ export const time = iso => iso.includes('T') ? el('time', { datetime: iso }, DAT
 export const short = id => el('code', { title: id }, id.length > 16 ? `${id.replace('ed25519:', '').slice(0, 8)}…` : id);
 export const blockLink = height => link(`blocks/${height}`, number(height));
 
+const TIME_UNITS = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000], ['second', 1000], ['millisecond', 1]];
+
+/**
+ * A length of time in the reader's language, in the largest unit that gives a whole number.
+ * @param {string | number} millis a positive whole number of milliseconds
+ * @returns {string} such as "90 minutes" or "1 day"
+ */
+export function duration(millis) {
+  const [unit, size] = TIME_UNITS.find(([, length]) => millis % length === 0);
+  return (millis / size).toLocaleString(LOCALE, { style: 'unit', unit, unitDisplay: 'long' });
+}
+
+
 export function table(name, heads, rows) {
   const cells = heads.map(head => el('th', { scope: 'col' }, head));
   return el('div.scroll', { tabindex: 0, role: 'group', 'aria-label': name }, el('table', el('thead', el('tr', cells)),

@@ -6,8 +6,8 @@ import { trust } from './trust.js';
 import { language } from './words.js';
 import { callForm, choice, control, depending, isGovernor, queryForm, send } from './forms.js';
 import {
-  account, action, badge, blockLink, card, commas, download, el, facts, fields, hasWord, lines, link, live, note, number, output,
-  quotedNames, recoverySentence, refresh, sentence, session, short, show, story, t, table, time, title, withAssets,
+  account, action, badge, blockLink, card, commas, download, duration, el, facts, fields, hasWord, lines, link, live, note, number,
+  output, quotedNames, recoverySentence, refresh, sentence, session, short, show, story, t, table, time, title, withAssets,
 } from './parts.js';
 
 const get = async (path, parameters) => withAssets(await session.client.get(`/v1/${path}`, parameters));
@@ -223,7 +223,7 @@ async function governance() {
   return [t('governance'), result, !schemaOf('governance') ? card(null, t('ungoverned')) : await live(async () => {
     const { governance: { governors, threshold, delayMs }, open } = await session.client.query('governance', 'Status');
     return el('div.columns', card(t('governors'), lines(governors.map(one => account(one.account))), el('p.soft', t('threshold', threshold)),
-      delayMs > 0 && el('p.soft', t('decisionsWait', number(Math.ceil(delayMs / 60_000))))),
+      delayMs > 0 && el('p.soft', t('decisionsWait', duration(delayMs)))),
       el('div', open.length ? await Promise.all(open.map(one => proposal(one, threshold, result)))
         : card(t('noProposals'), el('p', t('howToPropose', link('contracts', t('contracts')))))));
   })];

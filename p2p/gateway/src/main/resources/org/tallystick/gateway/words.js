@@ -149,7 +149,7 @@ export const WORDS = {
   approvals: ['Approved by {0}: {1} of {2}. Open until {3}.', 'Goedgekeurd door {0}: {1} van {2}. Open tot {3}.'],
   opposedBy: ['Opposed by {0}.', 'Bezwaar van {0}.'], oppose: ['Oppose', 'Maak bezwaar'],
   delayedUntil: ['Approved. It can be called off until {0}.', 'Goedgekeurd. Het kan tot {0} worden afgeblazen.'],
-  decisionsWait: ['An approved proposal waits {0} minutes.', 'Een goedgekeurd voorstel wacht {0} minuten.'],
+  decisionsWait: ['An approved proposal waits {0}.', 'Een goedgekeurd voorstel wacht {0}.'],
   fromBlock: ['Not before block {0}.', 'Niet voor blok {0}.'],
   changes: ['What it would change', 'Wat het zou veranderen'], before: ['Now', 'Nu'], after: ['Afterwards', 'Daarna'],
   obstacle: ['It cannot be carried out now: {0}', 'Het kan nu niet worden uitgevoerd: {0}'],
