@@ -106,7 +106,7 @@ final class Dialer {
     private boolean hasRoomFor(AddressBook.Entry entry) {
         boolean matters = entry.isGiven() || entry.needed;
         return peers.size() + (matters ? 0 : dialling) < maxPeers
-                || (matters && (entry.node == null || peers.isEssential(entry.node)) && peers.hasDispensable());
+                || (matters && (entry.node == null ? peers.hasDispensable() : peers.hasPlaceFor(entry.node)));
     }
 
     private void lookUp(AddressBook.Entry name) {

@@ -39,7 +39,7 @@ public final class NettyNetwork implements Network {
             NetworkContext context,
             NetworkListener listener) {
         self = context.self();
-        peers = new PeerTable(settings.limits().maxPeers(), context.essential());
+        peers = new PeerTable(settings.limits().maxPeers(), context.essential(), context.member());
         io = new IoThread("tallystick-p2p-" + self.shortHex(), context.runtime(), settings.nativeAllowed());
         inbox = new Inbox(io, INBOX_BYTES);
         book = new AddressBook(settings.limits().maxAddresses());

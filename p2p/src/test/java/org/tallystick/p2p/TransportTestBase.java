@@ -69,7 +69,7 @@ abstract class TransportTestBase {
         return startWith(
                 number,
                 transport,
-                runtime -> new NetworkContext(CHAIN, 1, key(number), id -> true, essential, runtime));
+                runtime -> new NetworkContext(CHAIN, 1, key(number), id -> true, essential, id -> false, runtime));
     }
 
     private TestNode startWith(int number, Transport transport, Function<NodeRuntime, NetworkContext> contextOn) {

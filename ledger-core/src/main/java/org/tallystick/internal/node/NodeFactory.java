@@ -417,6 +417,7 @@ public final class NodeFactory {
                                 config.nodeKey(),
                                 permissioning::admits,
                                 permissioning::isOfValidator,
+                                permissioning::isListed,
                                 runtime),
                         router);
         opened.add(0, network); // as when a node closes: first the network

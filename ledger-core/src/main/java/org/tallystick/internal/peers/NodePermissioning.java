@@ -61,6 +61,11 @@ public final class NodePermissioning {
         return genesis.openNetwork() || listed.contains(node) || (!hasMembers && isOfValidator(node));
     }
 
+    /** Whether the members contract or the genesis lists a node, which an open or hybrid network does not require. */
+    public boolean isListed(NodeId node) {
+        return listed.contains(node);
+    }
+
     /** Whether it is the node of a validator, or of one that is about to become one. */
     public boolean isOfValidator(NodeId node) {
         return scheduled.contains(node)

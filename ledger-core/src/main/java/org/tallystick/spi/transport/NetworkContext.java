@@ -15,6 +15,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * @param admission whether the ledger lets a node connect; cheap, may be called from any thread, may change its answer
  * @param essential whether the ledger cannot do without a node, such as a validator's; of a transport that has no place
  *     for more, it takes that of another; cheap, may be called from any thread, may change its answer
+ * @param member whether the ledger lists a node; of a transport that has no place for more, it takes that of a node that is
+ *     neither listed nor essential; cheap, may be called from any thread, may change its answer
  * @param runtime time, randomness and the schedule; a transport may have I/O threads of its own besides
  */
 public record NetworkContext(
@@ -23,11 +25,12 @@ public record NetworkContext(
         PrivateKey nodeKey,
         Predicate<NodeId> admission,
         Predicate<NodeId> essential,
+        Predicate<NodeId> member,
         NodeRuntime runtime) {
     /** For a ledger to which all nodes are alike. */
     public NetworkContext(
             Hash chainId, int protocolVersion, PrivateKey nodeKey, Predicate<NodeId> admission, NodeRuntime runtime) {
-        this(chainId, protocolVersion, nodeKey, admission, node -> false, runtime);
+        this(chainId, protocolVersion, nodeKey, admission, node -> false, node -> false, runtime);
     }
 
     /** The id that this node has on the network. */

@@ -1,0 +1,41 @@
+package org.tallystick.examples.embedded;
+
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.NodeId;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.p2p.TransportLimits;
+
+/** Any node may connect to a hybrid network, and a node has a limited number of places for peers. */
+@Timeout(300)
+class PeerPlacesIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int VALIDATOR = 0;
+    private static final int OBSERVER = 1;
+    private static final int STRANGER = 2;
+
+    @Test
+    void strangersDoNotKeepAMembersNodeOut(@TempDir Path directory) {
+        NettyTransport onePlace = NettyTransport.listen("127.0.0.1", 0).limits(TransportLimits.DEFAULT.withMaxPeers(1));
+        try (EmbeddedCluster cluster =
+                new EmbeddedCluster(directory, 1, 1, 1, new BftEngine(), Genesis.Builder::hybridNetwork)) {
+            Ledger validator = cluster.start(VALIDATOR, node -> node.transport(onePlace));
+            cluster.start(STRANGER);
+            await().atMost(PATIENCE).until(() -> validator.peers().size() == 1);
+
+            NodeId member = cluster.start(OBSERVER).nodeId();
+
+            await().atMost(PATIENCE)
+                    .until(() -> validator.peers().stream()
+                            .anyMatch(peer -> peer.id().equals(member)));
+        }
+    }
+}
