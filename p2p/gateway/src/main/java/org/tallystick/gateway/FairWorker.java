@@ -148,7 +148,7 @@ final class FairWorker {
     }
 
     private synchronized void restAfter(long began, long nanos) {
-        long credit = Math.min(began - unpaidFrom, MAX_CREDIT_NANOS);
+        long credit = Math.max(0, Math.min(began - unpaidFrom, MAX_CREDIT_NANOS)); // rests do not add up
         unpaidFrom = began - credit + nanos + Math.min(REST_FACTOR * nanos, MAX_REST_NANOS);
     }
 }

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.gateway.PayerTreeTest.address;
 import static org.tallystick.gateway.PayerTreeTest.member;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.runtime.SystemRuntime;
 
 @Timeout(60)
@@ -91,6 +97,29 @@ class FairWorkerTest {
         go.complete(null);
         honest.join();
         assertThat(done.indexOf("honest")).isLessThanOrEqualTo(1);
+    }
+
+    @Test
+    void aBurstThatOutrunsItsBudgetLeavesNoDebtToOtherJobsWithoutBudget() {
+        AtomicLong skipped = new AtomicLong();
+        InvocationHandler skipping =
+                (proxy, method, arguments) -> method.getName().equals("nanoTime")
+                        ? runtime.nanoTime() + skipped.get()
+                        : method.invoke(runtime, arguments);
+        NodeRuntime skippingTime = (NodeRuntime)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {NodeRuntime.class}, skipping);
+        FairWorker other = new FairWorker("other", skippingTime, budgets);
+        other.submit(member("cuijk", 9), go::join);
+        List<CompletableFuture<Long>> burst = IntStream.range(0, 2_000)
+                .mapToObj(i -> other.submit(HOSTILE, () -> skipped.addAndGet(TimeUnit.MILLISECONDS.toNanos(20))))
+                .toList();
+        budgets.charge(HOSTILE, 1e12);
+        go.complete(null);
+        burst.forEach(CompletableFuture::join);
+
+        assertThat(other.submit(HOSTILE, () -> "signed in"))
+                .as("the rests of the burst would add up to 100 s")
+                .succeedsWithin(Duration.ofSeconds(30));
     }
 
     @Test
