@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
@@ -67,9 +71,16 @@ class CallbackThreadsTest {
 
     @Test
     void tasksThatDoNotBlockShareOneThread() {
-        quick(0, 20_000);
-        await().until(() -> begun.size() == 20_000);
-        assertThat(begun).isSorted();
+        Queue<Integer> inOrder = new ConcurrentLinkedQueue<>();
+        Map<Thread, Integer> lastOfThread = new ConcurrentHashMap<>();
+        IntStream.range(0, 20_000)
+                .forEach(number -> callbacks.execute(() -> {
+                    lastOfThread.put(Thread.currentThread(), number);
+                    inOrder.add(number);
+                }));
+        await().until(() -> inOrder.size() == 20_000);
+        inOrder.removeAll(lastOfThread.values()); // a task that the machine pauses counts as blocked, and is overtaken
+        assertThat(List.copyOf(inOrder)).isSorted();
         assertThat(threads.size())
                 .as("one more after each pause of the machine")
                 .isLessThan(100);
