@@ -170,7 +170,7 @@ class GatewaySharesTest extends GatewayFixture {
             assertThat(statusLeftOpen(unfinished)).isEqualTo("401");
         }
         Socket toAFile = from(HOSTILE, postOf("/tallystick.js", "", 290_000, "x".repeat(200_000)));
-        assertThat(statusLeftOpen(toAFile)).isEqualTo("404");
+        assertThat(statusLeftOpen(toAFile)).isEqualTo("405");
         assertThat(figure("places", "bytes")).isZero();
         assertThat(status(from(HOSTILE, postOf("/v1/transactions", "Expect: 100-continue\n", 290_000, ""))))
                 .isEqualTo("401");
