@@ -59,8 +59,9 @@
     <test.jvm.args />
     <!-- Test classes that run at the same time; in some modules most of their time is waiting. -->
     <test.processes>1</test.processes>
-    <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules that compute much keep it. -->
-    <test.tuning>-XX:TieredStopAtLevel=1</test.tuning>
+    <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules that compute much keep it.
+         Several JVMs run at once, so the serial collector wastes least. -->
+    <test.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.tuning>
     <!-- The tests of the module consensus that consensus/simulations runs instead, so that no module waits for them. -->
     <test.simulations>**/sim/*Test.java,**/*SimulationTest.java,**/MutantsTest.java,**/OutageTest.java</test.simulations>
     <!-- Set by the profile "coverage". -->

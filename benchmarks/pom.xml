@@ -14,7 +14,7 @@
   <description>Microbenchmarks, the consensus lab, and clusters under load. Never published: JMH is under the GPL.</description>
 
   <properties>
-    <test.tuning>-XX:TieredStopAtLevel=1 -Dtallystick.node.flags=-XX:TieredStopAtLevel=1</test.tuning>
+    <test.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtallystick.node.flags=-XX:TieredStopAtLevel=1</test.tuning>
     <module.name>org.tallystick.benchmarks</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

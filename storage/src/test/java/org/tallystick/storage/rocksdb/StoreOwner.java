@@ -10,7 +10,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * A second process for {@link DirectoryLockTest}. When it is sent a byte it opens a store, reads every file of it, and
+ * A second process for {@link DirectoryLockIT}. When it is sent a byte it opens a store, reads every file of it, and
  * says {@code OPEN}, or why it was rejected. An open store stays open until the input ends.
  */
 final class StoreOwner {

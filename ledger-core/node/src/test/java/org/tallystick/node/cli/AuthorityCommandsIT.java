@@ -52,7 +52,7 @@ import org.tallystick.proof.VerificationResult;
 
 /** The program's commands and settings for governors, recoveries and proofs. Each test leaves one governor, "chair". */
 @Timeout(300)
-class AuthorityCommandsTest {
+class AuthorityCommandsIT {
     private static final String FORGERY = "\u001b[2J\r\nIt has been carried out.\u202e\u009b";
     private static final PrivateKey RECOVERY_KEY = PrivateKey.generate(new SecureRandom());
     private static final PrivateKey SECOND = PrivateKey.generate(new SecureRandom());

@@ -33,7 +33,7 @@ import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
 
 /** One store at a time has a directory, whatever the processes around it read, and however its owner ends. */
-class DirectoryLockTest {
+class DirectoryLockIT {
     private static final byte[] KEY = {1};
 
     @TempDir
