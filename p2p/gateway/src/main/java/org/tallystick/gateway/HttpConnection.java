@@ -51,6 +51,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private final GatewayServer server;
     private final Channel channel;
     private final InetAddress peer;
+    private final GatewayPayer peerAsPayer;
     private final GatewayPlaces.Lease lease;
     private final ResponseWriter writer;
     private Stage stage;
@@ -70,7 +71,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.server = server;
         this.channel = channel;
         this.peer = ((InetSocketAddress) channel.remoteAddress()).getAddress();
-        this.lease = server.places.open(channel, GatewayPayer.of(peer), this::giveWay);
+        this.peerAsPayer = GatewayPayer.of(peer);
+        this.lease = server.places.open(channel, peerAsPayer, this::giveWay);
         this.writer = new ResponseWriter(channel, server.addresses, timeout().multipliedBy(2));
         channel.closeFuture().addListener(closed -> forgetRequest());
         enter(Stage.IDLE);
@@ -87,7 +89,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** The other end of the connection, which may be a proxy. */
     GatewayPayer peer() {
-        return GatewayPayer.of(peer);
+        return peerAsPayer;
     }
 
     private GatewayPayer payer() {
@@ -95,10 +97,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private GatewayPayer client() {
-        return head == null
-                ? peer()
-                : GatewayPayer.of(
-                        server.settings.proxies().clientOf(peer, head.headers().getAll(TrustedProxies.HEADER)));
+        if (head == null) {
+            return peerAsPayer;
+        }
+        InetAddress client =
+                server.settings.proxies().clientOf(peer, head.headers().getAll(TrustedProxies.HEADER));
+        return client.equals(peer) ? peerAsPayer : GatewayPayer.of(client);
     }
 
     /** Called on the thread of the connection that needs the room. */
