@@ -1,5 +1,6 @@
 package org.tallystick.proof;
 
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractRevert;
@@ -11,27 +12,45 @@ import org.tallystick.schema.SchemaDecoder;
 
 /** Reads the receipt of an erasure: the file of {@code ledger.prove(new ReceiptOf(order))}. */
 public final class ErasureReceipts {
+    private static final AttachmentsContract REGISTER = new AttachmentsContract();
+
     private ErasureReceipts() {}
 
-    /** The order and the holders' words, if a verified proof is a whole receipt. */
+    /**
+     * The order and the holders' words, if a verified proof is the whole receipt of one order. A proof that also shows a
+     * call or another order is no receipt: a complete one could pass for theirs.
+     */
     public static Optional<ErasureReceipt> in(VerificationResult.Verified verified) {
-        AttachmentsContract register = new AttachmentsContract();
+        List<Long> orders = ordersIn(verified);
+        if (orders.size() != 1 || !verified.proof().claims().stream().allMatch(Claim.Held.class::isInstance)) {
+            return Optional.empty();
+        }
         try {
-            for (Claim claim : verified.proof().claims()) {
-                if (claim instanceof Claim.Held held && held.space().equals(AttachmentsContract.ID.name())) {
-                    Optional<SchemaDecoder.Entry> order = new SchemaDecoder(
-                                    register.records().schema())
-                            .entry(held.key(), Optional.empty())
-                            .filter(entry -> entry.table().name().equals("orders"));
-                    if (order.isPresent()) {
-                        return verified.answer(
-                                register, new ReceiptOf((Long) order.get().key()));
-                    }
-                }
-            }
+            return verified.answer(REGISTER, new ReceiptOf(orders.get(0)));
+        } catch (ContractRevert | LedgerException e) {
             return Optional.empty();
-        } catch (MalformedException | ContractRevert | LedgerException e) {
+        }
+    }
+
+    /** The numbers of the erasure orders that a verified proof shows, or shows to be absent; each once. */
+    public static List<Long> ordersIn(VerificationResult.Verified verified) {
+        SchemaDecoder decoder = new SchemaDecoder(REGISTER.records().schema());
+        return verified.proof().claims().stream()
+                .flatMap(claim -> orderOf(claim, decoder).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<Long> orderOf(Claim claim, SchemaDecoder decoder) {
+        if (!(claim instanceof Claim.Held held) || !held.space().equals(AttachmentsContract.ID.name())) {
             return Optional.empty();
+        }
+        try {
+            return decoder.entry(held.key(), Optional.empty())
+                    .filter(entry -> entry.table().name().equals("orders"))
+                    .map(entry -> (Long) entry.key());
+        } catch (MalformedException e) {
+            return Optional.empty(); // any key can be proven absent
         }
     }
 }

@@ -18,6 +18,7 @@ enum Verdict {
     ERASED(0, "the erasure is COMPLETE."),
     NO_EFFECT(4, "a call in this file did NOT succeed, and had no effect."),
     NO_OUTCOME(4, "this file does NOT show whether its call succeeded."),
+    NO_RECEIPT(4, "this file names an erasure order, but is NOT the whole receipt of one."),
     NOT_ERASED(4, "the erasure is NOT complete.");
 
     final int exitCode;
@@ -45,8 +46,11 @@ enum Verdict {
         if (!succeeded.containsAll(calls)) {
             return NO_OUTCOME;
         }
+        if (ErasureReceipts.ordersIn(verified).isEmpty()) {
+            return calls.isEmpty() ? PROVEN : SUCCEEDED;
+        }
         return ErasureReceipts.in(verified)
                 .map(receipt -> receipt.isComplete() ? ERASED : NOT_ERASED)
-                .orElse(calls.isEmpty() ? PROVEN : SUCCEEDED);
+                .orElse(NO_RECEIPT);
     }
 }

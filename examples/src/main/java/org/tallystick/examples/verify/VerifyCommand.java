@@ -100,9 +100,27 @@ public final class VerifyCommand implements Callable<Integer> {
         return new CommandLine(new VerifyCommand())
                 .registerConverter(Hash.class, Hash::fromHex)
                 .setExpandAtFiles(false) // the sender names the proof, and could give options by a name with @
+                .setExecutionStrategy(VerifyCommand::execute)
+                .setParameterExceptionHandler((mistake, all) -> {
+                    err.println(SafeText.line(mistake.getMessage()));
+                    mistake.getCommandLine().usage(err);
+                    return CommandLine.ExitCode.USAGE;
+                })
                 .setOut(out)
                 .setErr(err)
                 .execute(words);
+    }
+
+    /** Help and version exit with 0, so the name of a proof, such as {@code -V.proof}, must not ask for them. */
+    private static int execute(CommandLine.ParseResult parsed) {
+        boolean checksNothing = parsed.isUsageHelpRequested() || parsed.isVersionHelpRequested();
+        boolean alone = parsed.originalArgs().size() == 1 && parsed.unmatched().isEmpty();
+        if (checksNothing && !alone) {
+            throw new CommandLine.ParameterException(
+                    parsed.commandSpec().commandLine(),
+                    "Nothing was checked. Give --help or --version alone, and ./ before a file name that begins with -.");
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     @Override
@@ -136,7 +154,7 @@ public final class VerifyCommand implements Callable<Integer> {
                     + rejected.message() + ".");
             return REFUSED;
         } catch (LedgerException e) {
-            err.println(e.getMessage());
+            err.println(SafeText.line(e.getMessage()));
             return CANNOT_RUN;
         } catch (IOException e) {
             err.println("A file cannot be read or written: " + SafeText.line(e.toString()));

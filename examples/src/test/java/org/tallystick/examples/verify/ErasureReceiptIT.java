@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
@@ -18,6 +19,8 @@ import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
 class ErasureReceiptIT extends Holders {
+    private static final String NO_RECEIPT = "NOT the whole receipt";
+
     private String check(long order, UnaryOperator<List<Claim>> change) throws IOException {
         Proof proof = nodes[TOWN].prove(new ReceiptOf(order)).join().resultOrThrow();
         Path file = Files.write(
@@ -51,10 +54,20 @@ class ErasureReceiptIT extends Holders {
                 .contains("Still missing: \"archive\".", "by the responsible organisation", id.toHex())
                 .containsPattern("\"neighbour\" .* signed on")
                 .contains("Verdict: the erasure is NOT complete.");
-        assertThat(check(order, all -> all.subList(0, 1))).doesNotContain("has signed");
+        assertThat(check(order, all -> all.subList(0, 1)))
+                .doesNotContain("has signed")
+                .contains(NO_RECEIPT);
         open(ARCHIVE);
         awaitMissing(order);
         assertThat(check(order, all -> all)).startsWith("Every organisation that kept this data has signed");
+        assertThat(check(order + 1, all -> all)).contains(NO_RECEIPT);
+        until(() -> check(order, all -> withOrder(order + 1, all)).contains(NO_RECEIPT));
+    }
+
+    /** The result is rejected if a block has been made since the first claims. */
+    private List<Claim> withOrder(long order, List<Claim> claims) {
+        Proof other = nodes[TOWN].prove(new ReceiptOf(order)).join().resultOrThrow();
+        return Stream.concat(claims.stream(), other.claims().stream()).toList();
     }
 
     @Test

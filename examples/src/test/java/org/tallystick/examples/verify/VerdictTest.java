@@ -140,6 +140,21 @@ class VerdictTest {
     }
 
     @Test
+    void theNameOfAProofNeitherSkipsTheCheckNorSteersTheTerminal() {
+        String genesis = directory.resolve("genesis.json").toString();
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+
+        for (String name : List.of("-V.proof", "-h.proof", "--help")) {
+            assertThat(Verify.run(out, name, "--genesis", genesis)).as(name).isEqualTo(2);
+        }
+        assertThat(Verify.run(out, "first.proof", FORGERY, "--genesis", genesis))
+                .isEqualTo(2);
+        assertThat(text.toString().lines()).noneMatch(line -> line.startsWith("Verdict") || line.contains("\u001b[2J"));
+        assertThat(Verify.run(out, "--help")).isZero();
+    }
+
+    @Test
     void textInASuccessOrInTheStateIsEscapedToo() throws IOException {
         verify(succeeded, 0, "SUCCEEDED");
         assertThat(verify(ledger.prove(new Guestbook.Read(0)).join().resultOrThrow(), 0, "facts above"))
