@@ -16,7 +16,7 @@ import org.tallystick.model.SafeText;
  * @param proposal what was run
  * @param time the block's time that the calls saw
  * @param language of the texts
- * @param sentences each call in words, from the label of its record
+ * @param sentences each call in words, from the label of its record; with an obstacle, followed by all its values
  * @param obstacle why the calls would have no effect; empty when all succeed
  * @param changes the values that would change, in the order of their paths
  * @param validators quorum and fault tolerance before and after, if validators or parameters would change

@@ -179,6 +179,15 @@ class GovernedLedgerIT {
                         .get()
                         .obstacle())
                 .contains("Versie 1 geldt al; een nieuwe versie moet hoger zijn.");
+        Proposal blocked = ledger.governance()
+                .proposal(
+                        new Change.SetParameters(ledger.config().parameters().toBuilder()
+                                .maxLanes(77)
+                                .build()),
+                        Release.protocol(1, 0));
+        assertThat(ledger.governance().preview(blocked, Locale.ENGLISH).get().toString())
+                .as("an obstacle hides no value")
+                .contains("WOULD REVERT", "maxLanes=77");
         cluster.decide(grant("payer", official, "delft/sport"));
 
         List<String> difference =

@@ -55,14 +55,11 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
             obstacle = Optional.of(ContractSet.describe(e));
         }
         changes.sort(Comparator.comparing(ValueChange::path));
-        return new Preview(
-                proposal,
-                time,
-                reader,
-                proposal.calls().stream().map(this::describe).toList(),
-                obstacle,
-                changes,
-                validators);
+        boolean withValues = obstacle.isPresent();
+        List<String> sentences = proposal.calls().stream()
+                .map(call -> describe(call, withValues))
+                .toList();
+        return new Preview(proposal, time, reader, sentences, obstacle, changes, validators);
     }
 
     private Optional<ContractSchema> schema(String contract) {
@@ -76,10 +73,13 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
         return schema(contract).orElseThrow(() -> new MalformedException(contract + " has no records"));
     }
 
-    private String describe(EncodedCall call) {
+    /** A label leaves out values, such as keys. A proposal that reverts shows no changes either, but may run later. */
+    private String describe(EncodedCall call, boolean withValues) {
         try {
             ContractSchema schema = requireSchema(call.contract());
-            return schema.describe(new SchemaDecoder(schema).call(call.call()), reader.getLanguage());
+            RecordValue values = new SchemaDecoder(schema).call(call.call());
+            String sentence = schema.describe(values, reader.getLanguage());
+            return withValues && !sentence.equals(values.toString()) ? sentence + " " + values : sentence;
         } catch (MalformedException e) {
             return call.contract() + ": " + call.call().toHex();
         }
