@@ -33,7 +33,7 @@ import org.tallystick.node.SettingException;
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Import({
     ContractBeans.class,
-    FactoryProducts.class,
+    BeanClasses.class,
     LedgerTables.class,
     MigrationHooks.class,
     ListenerWarnings.class,

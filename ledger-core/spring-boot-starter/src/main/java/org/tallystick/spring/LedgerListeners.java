@@ -28,7 +28,7 @@ final class LedgerListeners implements SmartLifecycle {
     private final ConfigurableListableBeanFactory beans;
     private final Ledger ledger;
     private final ListenerWarnings warnings;
-    private final FactoryProducts products;
+    private final BeanClasses classes;
     private final Map<Class<?>, Boolean> listening = new ConcurrentHashMap<>(); // a bean may be made for each request
     private volatile Run run;
 
@@ -61,14 +61,18 @@ final class LedgerListeners implements SmartLifecycle {
             return runners;
         }
 
+        synchronized boolean serves(String beanName) {
+            return beanNames.contains(beanName);
+        }
+
         void launch(Map<String, ListenerRunner> runners) {
             runners.forEach((name, runner) -> threads.serial(name).execute(runner));
         }
     }
 
     LedgerListeners(
-            ConfigurableListableBeanFactory beans, Ledger ledger, ListenerWarnings warnings, FactoryProducts products) {
-        this.products = products;
+            ConfigurableListableBeanFactory beans, Ledger ledger, ListenerWarnings warnings, BeanClasses classes) {
+        this.classes = classes;
         this.beans = beans;
         this.ledger = ledger;
         this.warnings = warnings;
@@ -80,13 +84,14 @@ final class LedgerListeners implements SmartLifecycle {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
             Run now = run;
-            if (now != null
-                    && beans.containsBeanDefinition(name)
-                    && !ScopedProxyUtils.isScopedTarget(name)
-                    && hasListeners(AopProxyUtils.ultimateTargetClass(bean))) {
+            if (now == null || !beans.containsBeanDefinition(name)) {
+                return bean;
+            }
+            if (!ScopedProxyUtils.isScopedTarget(name) && hasListeners(AopProxyUtils.ultimateTargetClass(bean))) {
                 requireSingleton(name);
                 now.launch(now.runnersOf(name, bean));
             }
+            requireNoneHidden(name, now);
             return bean;
         }
     }
@@ -105,19 +110,32 @@ final class LedgerListeners implements SmartLifecycle {
                 }
             }
         } while (known != beans.getSingletonCount());
+        for (String name : beans.getBeanDefinitionNames()) {
+            requireNoneHidden(name, next);
+        }
         run = next;
         next.launch(runners);
     }
 
     private Class<?> typeOf(String name) {
         Object created = beans.getSingleton(name);
-        Optional<Class<?>> product = products.classOf(name);
+        Optional<Class<?>> product = classes.productClassOf(name);
         if (product.isPresent()) {
             return product.get();
         }
         return AopUtils.isAopProxy(created)
                 ? AopProxyUtils.ultimateTargetClass(created)
                 : AutoProxyUtils.determineTargetClass(beans, name);
+    }
+
+    /** A listener that cannot be reached through what wraps its bean would never be called, and nothing would show it. */
+    private void requireNoneHidden(String name, Run found) {
+        String outer = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+        if (classes.unwrappedClassOf(name).filter(this::hasListeners).isPresent() && !found.serves(outer)) {
+            throw new SettingException(
+                    "a wrapper, an opaque proxy or a scope hides the @LedgerEventListener of the bean " + outer
+                            + "; declare the bean as a singleton of its own class, and leave it unwrapped");
+        }
     }
 
     private void requireSingleton(String name) {

@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.spring.Hosts.awaitHealth;
 import static org.tallystick.spring.Hosts.awaitNotes;
 import static org.tallystick.spring.Hosts.ring;
@@ -28,6 +29,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.framework.ProxyFactoryBean;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -340,6 +342,41 @@ class WrappedBeansTest {
                 }
             };
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWrapperThatHidesAListenerEndsTheStart(boolean ofSpring) {
+        BeanPostProcessor wrapper = new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (!name.equals("hidden")) {
+                    return bean;
+                }
+                ProxyFactory opaque = new ProxyFactory(bean);
+                opaque.setOpaque(true);
+                return ofSpring ? opaque.getProxy() : ((Consumer<?>) bean).andThen(rung -> {});
+            }
+        };
+        host().withBean(BeanPostProcessor.class, () -> wrapper)
+                .withUserConfiguration(Hidden.class)
+                .run(context -> assertThat(context).getFailure().hasRootCauseInstanceOf(SettingException.class));
+    }
+
+    static class HiddenByScope {
+        @Bean
+        @Scope(value = "refresh", proxyMode = ScopedProxyMode.INTERFACES)
+        Consumer<Bell.Rung> hidden(JdbcTemplate sql) {
+            return new Hidden().hidden(sql);
+        }
+    }
+
+    @Test
+    void aScopedBeanWhoseDeclaredTypeHidesItsListenerCannotBeCreated() {
+        host().withInitializer(context -> context.getBeanFactory().registerScope("refresh", new SimpleThreadScope()))
+                .withUserConfiguration(HiddenByScope.class)
+                .run(context -> assertThatThrownBy(() -> context.getBean("scopedTarget.hidden"))
+                        .hasRootCauseInstanceOf(SettingException.class));
     }
 
     @Test

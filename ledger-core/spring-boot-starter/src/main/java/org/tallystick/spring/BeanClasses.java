@@ -9,10 +9,19 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 
-/** Notes the classes of what factory beans make. A factory may name only an interface, which hides the listeners of its product. */
-final class FactoryProducts implements BeanPostProcessor, PriorityOrdered {
+/** Notes the classes of beans before they are wrapped, and of what factory beans make. An interface can hide their listeners. */
+final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
     private final Set<String> factories = ConcurrentHashMap.newKeySet();
     private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
+    private final Map<String, Class<?>> unwrapped = new ConcurrentHashMap<>();
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (name != null) {
+            unwrapped.put(name, bean.getClass());
+        }
+        return bean;
+    }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
@@ -29,8 +38,13 @@ final class FactoryProducts implements BeanPostProcessor, PriorityOrdered {
         return LOWEST_PRECEDENCE;
     }
 
+    /** The class that a bean had before any wrapper; empty until it is created. */
+    Optional<Class<?>> unwrappedClassOf(String name) {
+        return Optional.ofNullable(unwrapped.get(name));
+    }
+
     /** Empty unless the bean with a name is a factory that has made its product. */
-    Optional<Class<?>> classOf(String name) {
+    Optional<Class<?>> productClassOf(String name) {
         return Optional.ofNullable(classes.get(name));
     }
 }
