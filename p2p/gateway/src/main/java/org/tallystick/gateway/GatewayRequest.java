@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.URI;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -59,18 +60,33 @@ final class GatewayRequest {
 
     GatewayRequest(HttpRequest head, List<URI> addresses, GatewayPayer address) {
         QueryStringDecoder uri =
-                new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, MAX_PARAMETERS + 1, true);
+                new QueryStringDecoder(head.uri(), StandardCharsets.ISO_8859_1, true, MAX_PARAMETERS + 1, true);
         if (uri.parameters().values().stream().mapToInt(List::size).sum() > MAX_PARAMETERS) {
             throw new HttpProblem(400, "MALFORMED", "an address has at most " + MAX_PARAMETERS + " parameters");
         }
         this.method =
                 head.method().equals(HttpMethod.HEAD) ? "GET" : head.method().name();
         this.path = uri.rawPath();
-        this.parameters = new HashMap<>(uri.parameters());
+        this.parameters = new HashMap<>();
+        uri.parameters()
+                .forEach((name, values) -> parameters.put(
+                        name, values.stream().map(GatewayRequest::utf8).toList()));
         this.headers = head.headers();
         this.addresses = addresses;
         this.address = address;
         this.payer = address;
+    }
+
+    /** Decodes bytes, escaped or not, that have come as one character each. Netty would replace malformed ones in silence. */
+    private static String utf8(String bytes) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(StandardCharsets.ISO_8859_1.encode(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw new HttpProblem(400, "MALFORMED", "the parameters of an address are text in UTF-8");
+        }
     }
 
     void setBody(byte[] whole) {

@@ -108,6 +108,10 @@ class GatewayApiTest extends GatewayFixture {
             assertThat(described(get("/v1/" + path)).findValue("note").asString())
                     .isEqualTo(NASTY);
         }
+        assertThat(Stream.of("purpose:eq:SPORT", "note:eq:%EF%BF%BD", "purpose:ne:sport", "note:eq:Caf%E9"))
+                .map(where -> get("/v1/contracts/grants/rows/given?where=value." + where)
+                        .statusCode())
+                .containsExactly(200, 200, 400, 400);
         for (String path : List.of(
                 "status",
                 "genesis",

@@ -107,13 +107,32 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         requireStorable(text);
         if (type instanceof FieldType.Sequence) {
             try {
-                return jdbc(ValueJson.read(type, JsonText.parse(text)));
+                Object list = ValueJson.read(type, JsonText.parse(text));
+                requireKnownConstants(type, list);
+                return jdbc(list);
             } catch (MalformedException e) {
                 throw new IllegalArgumentException("expected a list in JSON: " + e.getMessage(), e);
             }
         }
         Object value = ValueJson.parse(type == FieldType.Basic.AMOUNT ? FieldType.Basic.LONG : type, text);
+        requireKnownConstants(type, value);
         return inMillis ? millis((Instant) value) : jdbc(value);
+    }
+
+    /** A misspelt constant of an enum would match no row, or every row, and look like an answer. */
+    private static void requireKnownConstants(FieldType type, Object value) {
+        if (type instanceof FieldType.Choice choice && !choice.values().contains(value)) {
+            throw new IllegalArgumentException("expected one of " + choice.values());
+        } else if (type instanceof FieldType.Maybe maybe) {
+            ((Optional<?>) value).ifPresent(present -> requireKnownConstants(maybe.of(), present));
+        } else if (type instanceof FieldType.Sequence list) {
+            ((List<?>) value).forEach(item -> requireKnownConstants(list.of(), item));
+        } else if (value instanceof RecordValue record) {
+            for (int i = 0; i < record.values().size(); i++) {
+                requireKnownConstants(
+                        record.type().fields().get(i).type(), record.values().get(i));
+            }
+        }
     }
 
     /** A filter may name a time between two milliseconds, or beyond those of a long. */
