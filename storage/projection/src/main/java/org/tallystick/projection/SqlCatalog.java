@@ -81,9 +81,21 @@ final class SqlCatalog {
 
     private void createOwnTables() throws SQLException {
         createOwn(SqlPosition.TABLE, SqlPosition.COLUMNS);
+        requireNames();
         createOwn(SqlPosition.BLOCKS, SqlPosition.BLOCKS_COLUMNS);
         createOwn(RejectedRows.TABLE, RejectedRows.COLUMNS);
         createOwn("names", NAMES_COLUMNS);
+    }
+
+    /** Without the names its tables would count as the host's: they would stand still, and new ones be filled beside them. */
+    private void requireNames() throws SQLException {
+        if (!sql.exists(sql.prefixed("names"))
+                && !sql.query("select 1 from " + sql.prefixed(SqlPosition.TABLE), row -> true)
+                        .isEmpty()) {
+            throw new SQLException(
+                    sql.prefixed("names") + " is missing; restore it, or drop all tables with its prefix",
+                    SqlSession.MISMATCH);
+        }
     }
 
     private void createOwn(String table, String columns) throws SQLException {

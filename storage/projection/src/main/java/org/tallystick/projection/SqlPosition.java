@@ -140,10 +140,21 @@ final class SqlPosition {
         if (last.isPresent() && isLost(last.get())) {
             return OptionalLong.of(lastCommonBelow(last.get().height()));
         }
+        if (last.isEmpty() && isForgottenAndUnknown(mark)) {
+            return OptionalLong.of(ledger.firstKept() - 1); // no hash vouches for any event that can be written again
+        }
         boolean lost = mark.furthest() > head
                 ? mark.soleValidator() && isSoleValidator()
                 : mark.height() >= 0 && isLost(new LoggedBlock(mark.height(), mark.hash()));
         return lost ? OptionalLong.of(head) : OptionalLong.empty();
+    }
+
+    /** Whether {@link #forget} has left only the hash of a mark, and this node has no such block. */
+    private boolean isForgottenAndUnknown(Mark mark) throws SQLException {
+        return mark.height() < 0
+                && !mark.hash().equals(Hash.ZERO)
+                && loggedUpTo(Long.MAX_VALUE).isEmpty()
+                && ledger.block(mark.hash()).join().isEmpty();
     }
 
     private long lastCommonBelow(long lostHeight) throws SQLException {

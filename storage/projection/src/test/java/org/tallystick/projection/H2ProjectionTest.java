@@ -79,6 +79,29 @@ class H2ProjectionTest extends ProjectionContract {
     }
 
     @Test
+    void absentHashesVouchForNoEventAndAbsentNamesAreReported() throws Exception {
+        try (Connection keepsTheDatabaseOpen = source().getConnection()) {
+            try (Ledger ledger = open()) {
+                Town.call(ledger, Town.grant(1, 1, "lost"));
+                inStep(ledger);
+            }
+            sql("drop table ledger_blocks");
+            sql("alter table ledger_names rename to mislaid");
+
+            try (Ledger fork = Town.node(directory.resolve("fork"))
+                    .service(SqlProjection.into(source()))
+                    .open()) {
+                fork.account(Town.FAMILY).call(new Grants.Withdraw(1)).join(); // a block without events
+                awaitHealth(fork, "ledger_names is missing");
+                sql("alter table mislaid rename to ledger_names");
+
+                inStep(fork);
+                assertThat(sql("select note from ledger_grants_given_events")).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void aHeightOfALostHistoryCoversNoErasureOnceTheNodeHasOvertakenIt() throws Exception {
         sql("create table children (bill varchar)");
         try (Ledger lost = Town.node(directory).open();
