@@ -8,6 +8,9 @@ public interface AttachmentLink {
     /** Queues a message to a peer; false when it is not connected. */
     boolean sendAttachment(NodeId to, byte[] payload);
 
+    /** Whether the ledger lists a node, or it is a validator's. Never blocks. */
+    boolean isKnownNode(NodeId peer);
+
     /** The number of transactions that have become final since the node was opened. */
     long finalTransactions();
 

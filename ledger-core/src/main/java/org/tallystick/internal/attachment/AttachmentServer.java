@@ -2,14 +2,10 @@ package org.tallystick.internal.attachment;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.tallystick.codec.AccountCodec;
@@ -29,52 +25,29 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** Answers other nodes. Each has queues and paces of its own, so one that floods or dawdles delays only itself. */
+/** Answers other nodes, in the turns of {@link PeerQueues}. */
 final class AttachmentServer {
-    private static final int MAX_WAITING = 64;
-    private static final int MAX_PEERS = 128;
+    private static final int MAX_REQUEST_BYTES = 4_096;
 
     private final HolderState node;
     private final Depositor depositor;
-    private final Executor threads;
-    private final Map<List<?>, PeerQueue> queues = new HashMap<>(); // guarded by this
-
-    private final class PeerQueue {
-        final IntConsumer pacer = node.pacer();
-        final AtomicInteger waiting = new AtomicInteger();
-        CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-    }
+    private final PeerQueues queues;
 
     AttachmentServer(HolderState node, Depositor depositor) {
         this.node = node;
         this.depositor = depositor;
-        this.threads = node.runtime.callbacks("peers");
+        this.queues = new PeerQueues(
+                ((AttachmentLink) node.ledger)::isKnownNode, node::pacer, node.runtime.callbacks("peers"));
     }
 
-    /** On the transport's thread. An offer waits for chunks, so offers have a queue of their own. */
-    synchronized void take(Asked asked) throws MalformedException {
+    /** On the transport's thread. */
+    void take(Asked asked) throws MalformedException {
         int kind = asked.body().u8("kind");
-        List<?> name = List.of(asked.from(), kind == AttachmentClient.OFFER);
-        if (queues.size() >= 2 * MAX_PEERS
-                && !queues.containsKey(name)
-                && !queues.values().removeIf(one -> one.waiting.get() == 0)) {
-            return;
-        }
-        PeerQueue queue = queues.computeIfAbsent(name, unused -> new PeerQueue());
-        if (queue.waiting.get() >= MAX_WAITING || asked.body().remaining() > 4_096) {
+        boolean isTaken = asked.body().remaining() <= MAX_REQUEST_BYTES
+                && queues.add(asked.from(), kind == AttachmentClient.OFFER, pacer -> serve(kind, asked, pacer));
+        if (!isTaken) {
             node.channel.deny(asked, "too many or too large requests");
-            return;
         }
-        queue.waiting.incrementAndGet();
-        queue.last = queue.last.whenCompleteAsync(
-                (done, fault) -> {
-                    try {
-                        serve(kind, asked, queue.pacer);
-                    } finally {
-                        queue.waiting.decrementAndGet();
-                    }
-                },
-                threads);
     }
 
     private void serve(int kind, Asked asked, IntConsumer pacer) {
@@ -167,8 +140,7 @@ final class AttachmentServer {
     }
 
     /** Completes when the requests taken so far have been served. */
-    synchronized CompletableFuture<Void> idle() {
-        return CompletableFuture.allOf(
-                queues.values().stream().map(queue -> queue.last).toArray(CompletableFuture<?>[]::new));
+    CompletableFuture<Void> idle() {
+        return queues.idle();
     }
 }

@@ -57,6 +57,7 @@ import org.tallystick.internal.attachment.AttachmentLink;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractFingerprint;
+import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.SigningAccountClient;
@@ -368,6 +369,12 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     @Override
     public boolean sendAttachment(NodeId to, byte[] payload) {
         return node().outlet().send(to, MessageKind.ATTACHMENT, payload);
+    }
+
+    @Override
+    public boolean isKnownNode(NodeId peer) {
+        NodePermissioning permissioning = node().permissioning();
+        return permissioning.isListed(peer) || permissioning.isOfValidator(peer);
     }
 
     @Override

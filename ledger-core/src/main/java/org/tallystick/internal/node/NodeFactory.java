@@ -442,6 +442,7 @@ public final class NodeFactory {
                 new BackupService(runtime, lifeCycle, chain, repairer::repair),
                 health,
                 peers,
+                permissioning,
                 evidence,
                 recovery,
                 repairer,

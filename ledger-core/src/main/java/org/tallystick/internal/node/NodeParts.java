@@ -15,6 +15,7 @@ import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
 import org.tallystick.internal.mempool.TransactionAdmission;
+import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.QueryService;
@@ -45,6 +46,7 @@ record NodeParts(
         BackupService backups,
         HealthMonitor health,
         PeerNetwork outlet,
+        NodePermissioning permissioning,
         EvidencePool evidence,
         GovernanceRecovery recoverer,
         StoreRepairer repairer,
