@@ -9,13 +9,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.tallystick.crypto.AesGcm;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
  * Remembers where the host has kept what it derives from attachments: its listeners, and the projection's tables. A node that
  * starts without one of them cannot tell whether the data is gone or merely out of reach, so only its operator can make it forget.
- * The file has a line for each place: a random id, a space, and the description. Thread-safe.
+ * The file has a line for each place: a random id, a space, and the description. A first line has their hash, so that a
+ * file that was cut short is not read as one with fewer places. Thread-safe.
  */
 final class DerivedPlaces {
     static final String FILE = "derived";
@@ -30,12 +32,21 @@ final class DerivedPlaces {
     DerivedPlaces(AttachmentStore store, Map<String, Long> found, Set<String> declaredLosses) throws IOException {
         this.store = store;
         this.declaredLosses = declaredLosses;
-        this.stored = found.containsKey(FILE);
-        byte[] content = stored ? store.read(FILE, 0, found.get(FILE).intValue()) : new byte[0];
-        for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
-            int space = line.indexOf(' ');
-            ids.put(line.substring(space + 1), line.substring(0, space + 1).strip());
+        byte[] bytes =
+                found.containsKey(FILE) ? store.read(FILE, 0, found.get(FILE).intValue()) : new byte[0];
+        String content = new String(bytes, StandardCharsets.UTF_8);
+        String lines = content.substring(content.indexOf('\n') + 1);
+        this.stored = content.equals(withHash(lines));
+        if (stored) {
+            for (String line : lines.lines().toList()) {
+                int space = line.indexOf(' ');
+                ids.put(line.substring(space + 1), line.substring(0, space + 1).strip());
+            }
         }
+    }
+
+    private static String withHash(String lines) {
+        return Sha256.hash(Bytes.utf8(lines)).toHex() + "\n" + lines;
     }
 
     /** A place that the node has had is out of its reach. The message is meant for health. */
@@ -51,6 +62,7 @@ final class DerivedPlaces {
         }
     }
 
+    /** Whether the file exists and is intact. */
     synchronized boolean isStored() {
         return stored;
     }
@@ -99,7 +111,7 @@ final class DerivedPlaces {
                 .map(place -> place.getValue() + " " + place.getKey() + "\n")
                 .collect(Collectors.joining());
         store.put(out -> {
-            out.write(Bytes.utf8(lines).toArray());
+            out.write(Bytes.utf8(withHash(lines)).toArray());
             return FILE;
         });
         ids = next;

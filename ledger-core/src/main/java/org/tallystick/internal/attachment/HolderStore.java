@@ -78,7 +78,7 @@ record HolderStore(SealedFiles files, ReadingLog log, DerivedPlaces derived, Has
         }
         DerivedPlaces derived = new DerivedPlaces(store, found, declaredLosses);
         if (!derived.isStored() && !ring.label().isNone() && !ring.label().lossDeclared()) {
-            new StoreLoss("the file " + DerivedPlaces.FILE + " is missing", "derived " + label.mark())
+            new StoreLoss("the file " + DerivedPlaces.FILE + " is missing or damaged", "derived " + label.mark())
                     .throwUnlessIn(declaredLosses);
         }
         return new HolderStore(

@@ -298,6 +298,20 @@ class HolderStoreTest {
     }
 
     @Test
+    void aListOfDerivedPlacesThatIsCutShortAnywhereIsALoss() throws IOException {
+        running.derived().remember(Set.of("a listener", "a table"));
+        byte[] whole = volume.files.get(DerivedPlaces.FILE);
+
+        for (int length = 0; length < whole.length; length++) {
+            volume.files.put(DerivedPlaces.FILE, Arrays.copyOf(whole, length));
+            assertThat(refusal()).hasMessageContaining("the file derived is missing or damaged");
+        }
+        volume.files.put(DerivedPlaces.FILE, whole);
+        start();
+        assertThat(running.derived().knows(Set.of("a listener", "a table"))).isTrue();
+    }
+
+    @Test
     void aDayThatDisappearsWhileTheNodeRunsIsNotFilledWithZeros() throws IOException {
         read("assessment");
         volume.files.keySet().removeIf(name -> name.matches("log-[0-9]+"));
