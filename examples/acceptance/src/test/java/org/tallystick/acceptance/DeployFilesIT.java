@@ -26,6 +26,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.codec.JsonText;
 import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.Genesis;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
@@ -134,7 +135,7 @@ class DeployFilesIT {
                         "\"$0\" -genkeypair -keyalg EC -dname CN=test -keystore tls.p12 -storepass secret",
                         keytool)
                 .directory(directory.toFile()));
-        try (Ledger ledger = Town.node(directory)
+        try (Ledger ledger = Town.node(directory, Genesis.Builder::closedNetwork)
                 .service(HttpGateway.listen("127.0.0.1", 0).tls(directory.resolve("tls.p12"), "secret".toCharArray()))
                 .attachments(attachments, attachments)
                 .service(SqlProjection.embedded(directory))
