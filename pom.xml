@@ -33,6 +33,7 @@
     <module>ledger-core</module>
     <module>ledger-core/bom</module>
     <module>ledger-core/testkit</module>
+    <module>ledger-core/contracts</module>
     <module>consensus</module>
     <module>consensus/simulations</module>
     <module>storage</module>
@@ -117,6 +118,7 @@
     <palantir.format.version>2.103.0</palantir.format.version>
 
     <!-- plugins -->
+    <build-helper.plugin.version>3.6.1</build-helper.plugin.version>
     <checkstyle.plugin.version>3.6.0</checkstyle.plugin.version>
     <clean.plugin.version>3.5.0</clean.plugin.version>
     <compiler.plugin.version>3.15.0</compiler.plugin.version>
@@ -143,9 +145,13 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-ledger-core</artifactId>
+        <artifactId>tallystick-testkit</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-contracts</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>

@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-projection</artifactId>
     </dependency>
     <dependency>
@@ -67,8 +71,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-ledger-core</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-testkit</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -46,6 +46,10 @@
       <artifactId>tallystick-projection</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-node</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-x86_64</classifier>
@@ -68,8 +72,12 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-ledger-core</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

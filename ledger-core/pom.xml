@@ -72,21 +72,20 @@
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
       <plugin>
-        <!-- The test kit that the other modules, and third-party plug-ins, test against. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
+        <!-- The test kit needs the core, so the core's tests cannot depend on its jar: they compile its sources. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>${build-helper.plugin.version}</version>
         <executions>
           <execution>
             <id>test-kit</id>
             <goals>
-              <goal>test-jar</goal>
+              <goal>add-test-source</goal>
             </goals>
             <configuration>
-              <archive>
-                <manifestEntries>
-                  <Automatic-Module-Name>org.tallystick.testkit</Automatic-Module-Name>
-                </manifestEntries>
-              </archive>
+              <sources>
+                <source>testkit/src/main/java</source>
+              </sources>
             </configuration>
           </execution>
         </executions>

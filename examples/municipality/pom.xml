@@ -17,14 +17,44 @@
   <properties>
     <module.name>org.tallystick.examples.municipality</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <protobuf.version>${newest.protobuf.version}</protobuf.version>
     <test.tuning>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-examples</artifactId>
-      <version>${project.version}</version>
+      <artifactId>tallystick-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-contracts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -53,8 +83,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-ledger-core</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

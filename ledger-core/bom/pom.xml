@@ -46,15 +46,13 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-ledger-core</artifactId>
+        <artifactId>tallystick-contracts</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-testkit</artifactId>
         <version>${project.version}</version>
-        <type>pom</type>
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>

@@ -23,6 +23,10 @@
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-contracts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-spring-boot-starter</artifactId>
     </dependency>
   </dependencies>
@@ -50,7 +54,7 @@
                       <firstmatchmapper>
                         <regexpmapper from="pom.xml" to="tallystick-@{as}-${project.version}.pom" />
                         <regexpmapper from="bom.json" to="tallystick-@{as}-${project.version}-cyclonedx.json" />
-                        <regexpmapper from="((-sources|-javadoc|-tests)?\.jar)" to="tallystick-@{as}-${project.version}\1" />
+                        <regexpmapper from="((-sources|-javadoc)?\.jar)" to="tallystick-@{as}-${project.version}\1" />
                       </firstmatchmapper>
                     </copy>
                   </sequential>
@@ -60,6 +64,7 @@
                 <collect from="ledger-core" as="ledger-core" />
                 <collect from="ledger-core/bom" as="bom" />
                 <collect from="ledger-core/testkit" as="testkit" />
+                <collect from="ledger-core/contracts" as="contracts" />
                 <collect from="ledger-core/node" as="node" />
                 <collect from="ledger-core/spring-boot-starter" as="spring-boot-starter" />
                 <collect from="storage" as="storage" />

@@ -101,8 +101,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-ledger-core</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-testkit</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -11,15 +11,17 @@
   </parent>
 
   <artifactId>tallystick-testkit</artifactId>
-  <packaging>pom</packaging>
   <name>Tallystick: test kit</name>
-  <description>The test kit for contracts, engines, stores and transports, with the libraries that it needs.</description>
+  <description>Tests contracts, engines, stores and transports, alone and in simulated clusters.</description>
+
+  <properties>
+    <module.name>org.tallystick.testkit</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-ledger-core</artifactId>
-      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -30,6 +32,29 @@
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <!-- Only for the package "architecture". -->
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>compile</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- Only for PublishedVectors. -->
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

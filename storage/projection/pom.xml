@@ -35,8 +35,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-ledger-core</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -45,6 +45,8 @@ class DocumentsTest {
     private static final List<String> MODULES_WITH_GUARDS = List.of(
             "ledger-core",
             "ledger-core/node",
+            "ledger-core/testkit",
+            "ledger-core/contracts",
             "ledger-core/spring-boot-starter",
             "storage",
             "storage/projection",

@@ -19,7 +19,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrdered;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
-import org.tallystick.examples.entitlement.EntitlementRecords.Owner;
+import org.tallystick.contracts.entitlement.EntitlementRecords.Owner;
 import org.tallystick.examples.municipality.Casework.Child;
 import org.tallystick.examples.municipality.Casework.CostClaim;
 import org.tallystick.examples.municipality.Casework.Credential;

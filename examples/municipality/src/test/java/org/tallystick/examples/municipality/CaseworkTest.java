@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.examples.entitlement.Entitlement;
+import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.testkit.ContractRules;
 
 class CaseworkTest {

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.bytebuddy.jar.asm.Type;
+import org.objectweb.asm.Type;
 
 /** What of the JDK gives the same result on every node, and what to use instead of the rest. */
 final class DeterministicApi {

@@ -1,4 +1,4 @@
-package org.tallystick.examples.entitlement;
+package org.tallystick.contracts.entitlement;
 
 import java.time.Duration;
 import java.time.Instant;
