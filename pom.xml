@@ -753,7 +753,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Makes the bundle for Maven Central; see ledger-core/docs/compatibility.md. -->
+      <!-- Makes the bundle for Maven Central; see ledger-core/docs/reference/compatibility.md. -->
       <id>release</id>
       <modules>
         <module>ledger-core/bundle</module>

@@ -1,4 +1,4 @@
-# One organisation's node. Apply it in a namespace of its own; ledger-core/docs/deploy.md says what to change first.
+# One organisation's node. Apply it in a namespace of its own; ledger-core/docs/run/deploy.md says what to change first.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: tallystick}

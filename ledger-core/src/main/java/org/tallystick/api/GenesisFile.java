@@ -14,7 +14,7 @@ import org.tallystick.files.DurableFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 
-/** Reads and writes genesis files: JSON in the format of {@code ledger-core/docs/formats.md}. */
+/** Reads and writes genesis files: JSON in the format of {@code ledger-core/docs/reference/formats.md}. */
 public final class GenesisFile {
     private GenesisFile() {}
 

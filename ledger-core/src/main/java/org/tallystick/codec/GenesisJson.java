@@ -23,7 +23,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The JSON form of a genesis, in which every setting is written out. Its layout is in {@code ledger-core/docs/formats.md}.
+ * The JSON form of a genesis, in which every setting is written out. Its layout is in {@code ledger-core/docs/reference/formats.md}.
  * The text is not hashed, {@link GenesisCodec}'s encoding is; so white space and the order of names do not matter, nor does
  * the order of nodes, contracts, accounts, and an account's keys and delegates. The order of the validators does.
  */

@@ -7,7 +7,7 @@ import org.tallystick.model.KeyProof;
 
 /**
  * The hashes of the state trie, and what a {@link KeyProof} proves. The specification stands in {@code
- * ledger-core/docs/formats.md}. All methods are pure and may be called from any thread.
+ * ledger-core/docs/reference/formats.md}. All methods are pure and may be called from any thread.
  */
 public final class KeyProofs {
     private KeyProofs() {}

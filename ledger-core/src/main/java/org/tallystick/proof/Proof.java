@@ -44,7 +44,7 @@ public record Proof(
         return ancestor.map(Ancestor::header).orElse(attested);
     }
 
-    /** The proof as one self-contained file; see {@code ledger-core/docs/formats.md}. */
+    /** The proof as one self-contained file; see {@code ledger-core/docs/reference/formats.md}. */
     public Bytes toBytes() {
         return ProofCodec.encode(this);
     }

@@ -94,7 +94,7 @@ public record ContractSchema(
         return List.copyOf(byName.values());
     }
 
-    /** The schema as JSON, always in the same way; {@code ledger-core/docs/formats.md} has the layout. */
+    /** The schema as JSON, always in the same way; {@code ledger-core/docs/reference/formats.md} has the layout. */
     public String toJson() {
         return SchemaJson.print(this);
     }

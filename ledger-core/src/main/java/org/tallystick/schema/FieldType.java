@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** The type of a value in a contract's records. {@code ledger-core/docs/formats.md} specifies the encoding of each. */
+/** The type of a value in a contract's records. {@code ledger-core/docs/reference/formats.md} specifies the encoding of each. */
 public sealed interface FieldType
         permits FieldType.Basic,
                 FieldType.Text,

@@ -20,7 +20,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** The JSON form of the values of {@link Binding#GENERIC}; {@code ledger-core/docs/http.md} specifies it. */
+/** The JSON form of the values of {@link Binding#GENERIC}; {@code ledger-core/docs/start/http.md} specifies it. */
 public final class ValueJson {
     /** The member that names the record where several are possible. */
     public static final String TYPE = "_type";

@@ -73,7 +73,7 @@ class GenesisJsonTest {
 
     @Test
     void exampleInTheSpecificationIsAGenesis() throws IOException, MalformedException {
-        String document = Files.readString(Path.of("docs", "formats.md"));
+        String document = Files.readString(Path.of("docs", "reference/formats.md"));
         int start = document.indexOf("```json") + "```json".length();
         Genesis genesis = GenesisJson.parse(document.substring(start, document.indexOf("```", start)));
         assertThat(genesis.parameters()).isEqualTo(Parameters.DEFAULT);

@@ -10,7 +10,7 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 /**
  * The BFT consensus engine, {@code bft}, with immediate finality. It tolerates f faulty validators of n ≥ 3f + 1 under
  * partial synchrony. It is Simplex (Chan and Pass, TCC 2023) in its notarize, nullify and finalize form. What it does, byte
- * for byte, stands in {@code ledger-core/docs/consensus-bft.md}.
+ * for byte, stands in {@code ledger-core/docs/reference/consensus-bft.md}.
  *
  * <p>One object may serve several nodes; it has no state.
  */

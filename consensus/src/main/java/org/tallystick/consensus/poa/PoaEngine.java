@@ -19,7 +19,7 @@ import org.tallystick.spi.consensus.HeaderRule;
  * seals at most one of any ⌊n/2⌋ + 1 blocks in a row. The longest chain wins, and a block is final once more than half of
  * the authorities have sealed it or built on it. It tolerates stopped authorities as long as more than half keep running,
  * <em>not</em> ones that lie, and only in a network that delivers within the backup's delay; what that means exactly stands
- * in {@code ledger-core/docs/consensus-poa.md}.
+ * in {@code ledger-core/docs/reference/consensus-poa.md}.
  *
  * <p>One object may serve several nodes; it has no state.
  */

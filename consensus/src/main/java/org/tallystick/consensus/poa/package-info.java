@@ -1,2 +1,2 @@
-/** The engine {@code poa}: authorities in turn; see {@code ledger-core/docs/consensus-poa.md}. */
+/** The engine {@code poa}: authorities in turn; see {@code ledger-core/docs/reference/consensus-poa.md}. */
 package org.tallystick.consensus.poa;

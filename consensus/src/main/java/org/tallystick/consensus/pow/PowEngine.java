@@ -18,7 +18,7 @@ import org.tallystick.spi.consensus.HeaderRule;
  * The proof-of-work engine, {@code pow}: double SHA-256, with a target that aserti3-2d adjusts. The chain with the most
  * work wins, and a block is final under k others. For demonstration and research: what it promises holds with a probability
  * that depends on the honest share of the work and on the network's delay against the interval, as
- * {@code ledger-core/docs/consensus-pow.md} says.
+ * {@code ledger-core/docs/reference/consensus-pow.md} says.
  *
  * <p>One object may serve several nodes; it has no state.
  */

@@ -1,2 +1,2 @@
-/** The engine {@code pow}: the chain with the most work; see {@code ledger-core/docs/consensus-pow.md}. */
+/** The engine {@code pow}: the chain with the most work; see {@code ledger-core/docs/reference/consensus-pow.md}. */
 package org.tallystick.consensus.pow;

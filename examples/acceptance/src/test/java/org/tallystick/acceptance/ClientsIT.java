@@ -130,9 +130,10 @@ class ClientsIT {
         try (Ledger ledger = open()) {
             fetch("/tallystick.js", "tallystick.mjs");
             Files.writeString(
-                    directory.resolve("pay.mjs"), code("javascript.md", "js").get(0));
+                    directory.resolve("pay.mjs"),
+                    code("start/javascript.md", "js").get(0));
             assertThat(run("node", "pay.mjs")).contains("Town hall", "70");
-            assertThat(run("bash", "-ec", String.join("", code("http.md", "sh"))))
+            assertThat(run("bash", "-ec", String.join("", code("start/http.md", "sh"))))
                     .contains("SUCCEEDED", "\"value\":\"100\"", "Town hall")
                     .doesNotContain("\"reason\"");
         }

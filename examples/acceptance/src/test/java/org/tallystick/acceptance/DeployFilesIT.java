@@ -149,7 +149,7 @@ class DeployFilesIT {
                         .results()
                         .map(MatchResult::group)
                         .toList());
-        assertThat(Files.readString(Path.of("../../ledger-core/docs/operating.md")))
+        assertThat(Files.readString(Path.of("../../ledger-core/docs/run/operating.md")))
                 .contains(Pattern.compile("Tallystick\\w+")
                         .matcher(rules)
                         .results()

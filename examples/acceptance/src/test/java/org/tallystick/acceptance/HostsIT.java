@@ -116,7 +116,7 @@ class HostsIT {
                 () -> new File("/usr/lib/jvm")
                         .listFiles(home -> home.getName().contains("-" + java + "-"))[0].toString());
         copyFilesOf("README.md");
-        copyFilesOf("ledger-core/docs/spring.md");
+        copyFilesOf("ledger-core/docs/run/spring.md");
         Files.writeString(
                 project.resolve("pom.xml"),
                 Files.readString(project.resolve("pom.xml"))
@@ -127,7 +127,7 @@ class HostsIT {
         assertThat(tests).contains("Tests run: 2, Failures: 0");
         tests.lines().filter(line -> line.endsWith("in example.PollTest")).forEach(System.out::println);
 
-        start(Files.readAllLines(Path.of("../../ledger-core/docs/spring.md")).stream()
+        start(Files.readAllLines(Path.of("../../ledger-core/docs/run/spring.md")).stream()
                 .filter(line -> line.startsWith("management."))
                 .map("--"::concat)
                 .toArray(String[]::new));
@@ -173,7 +173,7 @@ class HostsIT {
 
     @Test
     void plainJavaAndMicronautNeedNoStarter() throws Exception {
-        copyFilesOf("ledger-core/docs/hosts.md");
+        copyFilesOf("ledger-core/docs/run/hosts.md");
         for (String host : List.of("Plain", "LedgerFactory")) {
             assertThat(maven("-q compile exec:java -Dexec.mainClass=example." + host))
                     .contains("Calls become final.");

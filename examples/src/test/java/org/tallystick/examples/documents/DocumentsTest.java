@@ -22,25 +22,25 @@ class DocumentsTest {
     private static final Path DOCUMENTS = ROOT.resolve("ledger-core").resolve("docs");
     private static final List<String> DOCUMENTS_FOR_USERS = List.of(
             "../../README.md",
-            "quickstart.md",
-            "look.md",
-            "attachments.md",
-            "sql.md",
-            "writing-a-contract.md",
-            "accounts.md",
-            "roles.md",
-            "decide.md",
-            "change-a-contract.md",
-            "members.md",
-            "quotas.md",
-            "stop.md",
-            "keeper.md",
-            "found-a-network.md",
-            "configure.md",
-            "monitor.md",
-            "backup-and-upgrade.md",
-            "change-validators.md",
-            "proofs.md");
+            "start/quickstart.md",
+            "start/look.md",
+            "start/attachments.md",
+            "start/sql.md",
+            "start/writing-a-contract.md",
+            "run/accounts.md",
+            "run/roles.md",
+            "run/decide.md",
+            "run/change-a-contract.md",
+            "run/members.md",
+            "run/quotas.md",
+            "run/stop.md",
+            "run/keeper.md",
+            "run/found-a-network.md",
+            "run/configure.md",
+            "run/monitor.md",
+            "run/backup-and-upgrade.md",
+            "run/change-validators.md",
+            "start/proofs.md");
     /** Only their sources are read: other modules may be writing to their build directories meanwhile. */
     private static final List<String> MODULES_WITH_GUARDS = List.of(
             "ledger-core",
@@ -84,7 +84,7 @@ class DocumentsTest {
 
     @Test
     void linksLeadToFiles() throws Exception {
-        assumeThat(DOCUMENTS.resolve("architecture.md")).exists();
+        assumeThat(DOCUMENTS.resolve("reference/architecture.md")).exists();
         List<Path> documents = Stream.concat(
                         files(DOCUMENTS, ".md").stream(),
                         Stream.of("README.md", "SECURITY.md", "CONTRIBUTING.md").map(ROOT::resolve))
@@ -105,7 +105,7 @@ class DocumentsTest {
         for (String module : MODULES_WITH_GUARDS) {
             sources.addAll(files(ROOT.resolve(module).resolve("src"), ".java"));
         }
-        for (String document : List.of("threat-model.md", "invariants.md")) {
+        for (String document : List.of("reference/threat-model.md", "reference/invariants.md")) {
             Matcher named = NAMED_TEST.matcher(Files.readString(DOCUMENTS.resolve(document)));
             while (named.find()) {
                 StringBuilder code = new StringBuilder();

@@ -34,7 +34,7 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** The register of attachments. It has commitments and rules, never their content; {@code ledger-core/docs/erasure.md} is the guide. */
+/** The register of attachments. It has commitments and rules, never their content; {@code ledger-core/docs/start/erasure.md} is the guide. */
 public final class AttachmentsContract extends AttachmentRecords {
     /** The contract's id. It needs the contract {@code access} beside it. */
     public static final ContractId ID = new ContractId("attachments");

@@ -27,7 +27,7 @@ import org.tallystick.spi.storage.WriteBatch;
 
 /**
  * A ledger's records in one file, written from a view of a store in use, and restored into any store. Votes are not in it:
- * a restored validator must not take old votes for its last. Bytes: {@code ledger-core/docs/formats.md}. Blocks on the
+ * a restored validator must not take old votes for its last. Bytes: {@code ledger-core/docs/reference/formats.md}. Blocks on the
  * disk.
  */
 public final class Backup {

@@ -5,7 +5,7 @@ import org.tallystick.model.ValidatorSet;
 
 /**
  * A consensus engine, as a plug-in. Its constructor has no effect; one object may serve several nodes. See
- * {@code ledger-core/docs/writing-an-engine.md}.
+ * {@code ledger-core/docs/extend/writing-an-engine.md}.
  */
 public interface ConsensusEngine {
     /** The name that a genesis asks for, such as {@code bft}. */

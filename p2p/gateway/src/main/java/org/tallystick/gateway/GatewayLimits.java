@@ -3,7 +3,7 @@ package org.tallystick.gateway;
 import java.time.Duration;
 
 /**
- * What clients may take from a gateway. {@code ledger-core/docs/http.md} also lists the limits that are fixed.
+ * What clients may take from a gateway. {@code ledger-core/docs/start/http.md} also lists the limits that are fixed.
  *
  * @param connections open at once; a further one replaces the oldest of the payer that has most. Half of them may be streams
  * @param workMillis of work a second for each client, who can save up for 50 seconds; a request counts at least 1. The accounts

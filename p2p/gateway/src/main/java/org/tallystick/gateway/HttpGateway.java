@@ -207,7 +207,7 @@ public final class HttpGateway implements LedgerService {
         return all;
     }
 
-    /** The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/monitor.md} names them. */
+    /** The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/run/monitor.md} names them. */
     @Override
     public List<Metrics.Series> metrics() {
         List<Metrics.Series> all = new ArrayList<>(server == null ? List.of() : server.places.metrics());

@@ -1,5 +1,5 @@
 // The JavaScript client of Tallystick, for browsers and Node 20 or later.
-// Values have the JSON form of docs/http.md, bytes the forms of docs/formats.md.
+// Values have the JSON form of docs/start/http.md, bytes the forms of docs/reference/formats.md.
 
 /** Controls, format characters such as direction overrides, unusual spaces, blank letters, and private code points. */
 const HIDDEN = new RegExp(

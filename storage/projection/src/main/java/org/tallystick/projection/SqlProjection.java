@@ -51,7 +51,7 @@ import org.tallystick.spi.runtime.SystemRuntime;
  * <p>It works on a thread of its own with one connection, and takes another for each {@link #list}. A database that is slow,
  * full or absent delays no block: {@link #lag()} and the node's health report it, and it is tried again each second. A
  * database with blocks that the ledger has lost is rebuilt.
- * {@code ledger-core/docs/sql.md} has the names and types of the columns.
+ * {@code ledger-core/docs/start/sql.md} has the names and types of the columns.
  */
 public final class SqlProjection implements Projection {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
