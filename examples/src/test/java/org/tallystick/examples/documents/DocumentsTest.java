@@ -66,8 +66,10 @@ class DocumentsTest {
     @Test
     void allJavaCodeIsCompiledAsPartOfTheExamples() throws Exception {
         StringBuilder sources = new StringBuilder();
-        for (Path source : files(Path.of("src"), ".java")) {
-            sources.append(withoutSpace(Files.readString(source)));
+        for (String directory : List.of("examples/src", "ledger-core/contracts/src")) {
+            for (Path source : files(ROOT.resolve(directory), ".java")) {
+                sources.append(withoutSpace(Files.readString(source)));
+            }
         }
         int found = 0;
         for (String document : DOCUMENTS_FOR_USERS) {

@@ -11,14 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.Amount;
 
 @SuppressWarnings("SameNameButDifferent") // as those of two versions have
 class ReleasedSchemasTest {
-    private static final Path OURS = Path.of("src", "test", "resources", "schemas");
-
     @TempDir
     private Path directory;
 
@@ -75,13 +71,6 @@ class ReleasedSchemasTest {
             assertThatThrownBy(() -> ReleasedSchemas.check(next, directory))
                     .hasMessageContaining("table goods must stay number 1, with the same key and value");
             Files.delete(directory.resolve("store-2.json"));
-        }
-    }
-
-    @Test
-    void theContractsOfTheLibraryAreAsReleased() {
-        for (RecordContract contract : BuiltInContracts.with(new GovernanceContract())) {
-            assertThatCode(() -> ReleasedSchemas.check(contract, OURS)).doesNotThrowAnyException();
         }
     }
 
