@@ -4,8 +4,8 @@ import { ApiClientRecord, ApiKindChoice, ApiPayRecord, ApiResponseRecord, Defaul
 
 const api = new DefaultApi();
 const toHex = (bytes: ArrayBuffer) =>
-  Array.from(new Uint8Array(bytes), byte => byte.toString(16).padStart(2, '0')).join('');
-const fromHex = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], pair => parseInt(pair, 16));
+  Array.from(new Uint8Array(bytes), (byte) => byte.toString(16).padStart(2, '0')).join('');
+const fromHex = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 
 function expectSame(sent: unknown, received: unknown) {
   const [before, after] = [JSON.stringify(sent), JSON.stringify(received)];
@@ -13,7 +13,7 @@ function expectSame(sent: unknown, received: unknown) {
 }
 
 async function submitAndRead() {
-  const pair = await crypto.subtle.generateKey('Ed25519', false, ['sign']) as CryptoKeyPair;
+  const pair = (await crypto.subtle.generateKey('Ed25519', false, ['sign'])) as CryptoKeyPair;
   const key = toHex(await crypto.subtle.exportKey('raw', pair.publicKey));
   const tag = toHex(new TextEncoder().encode('tallystick/acct \x01'));
   const sender = toHex(await crypto.subtle.digest('SHA-256', fromHex(tag + key)));
@@ -57,4 +57,6 @@ async function echo() {
 // Keywords are fields like any other.
 export const keywords = (client: ApiClientRecord): number => client._function + client._delete + client.then;
 
-submitAndRead().then(echo).then(() => console.log('all values came back'));
+submitAndRead()
+  .then(echo)
+  .then(() => console.log('all values came back'));

@@ -12,12 +12,14 @@ const grant = (to, note) => ({ order: 200, to, amount: 5, purpose: 'SPORT', note
 
 /** Wraps every object that can be reached, whatever its class. */
 function deepProxy(target) {
-  const wrap = value => typeof value === 'object' && value !== null ? deepProxy(value) : value;
+  const wrap = (value) => (typeof value === 'object' && value !== null ? deepProxy(value) : value);
   return new Proxy(target, { get: (...at) => wrap(Reflect.get(...at)) });
 }
 
 function deepFreeze(value) {
-  Object.values(value).filter(member => typeof member === 'object' && member !== null).forEach(deepFreeze);
+  Object.values(value)
+    .filter((member) => typeof member === 'object' && member !== null)
+    .forEach(deepFreeze);
   return Object.freeze(value);
 }
 
@@ -44,7 +46,7 @@ test('a cloned key signs, methods work on their own, and JSON holds no secret', 
   assert.equal((await call('grants', 'Give', grant(key.account, ''))).status, 'SUCCEEDED');
   assert.equal(await Key.from(structuredClone(key)).sign(Uint8Array.of(1)), await key.sign(Uint8Array.of(1)));
   assert.throws(() => Key.from(JSON.parse(JSON.stringify(key))), { reason: 'BAD_KEY' });
-  const error = await call('grants', 'Withdraw', { order: -1 }).catch(thrown => thrown);
+  const error = await call('grants', 'Withdraw', { order: -1 }).catch((thrown) => thrown);
   assert.equal(structuredClone(error.toJSON()).reason, 'NoGrant');
   assert.match(JSON.stringify(error), /There is no grant/);
 });
@@ -71,7 +73,7 @@ test('what is signed and asked is the form as it was, though the page resets it 
 });
 
 test('an optional field may have the name of a member of all objects', () => {
-  const fields = ['constructor', 'valueOf'].map(name => ({ name, type: 'optional', of: { type: 'int' } }));
+  const fields = ['constructor', 'valueOf'].map((name) => ({ name, type: 'optional', of: { type: 'int' } }));
   const schema = { types: { Odd: fields } };
   assert.deepEqual(decode(schema, { type: 'Odd' }, encode(schema, { type: 'Odd' }, { valueOf: 1 })), { valueOf: 1 });
 });
@@ -81,12 +83,24 @@ test('a value that a copy would lose is rejected, and never taken for an absent 
   const client = await connect(SHIPPED, { key });
   const schema = { contract: 'c', types: { Cap: [{ name: 'limit', type: 'optional', of: { type: 'int' } }] } };
   class Form {
-    get limit() { return 5; }
+    get limit() {
+      return 5;
+    }
   }
   const cycle = {};
   cycle.limit = cycle;
-  const forms = [new Form(), new FormData(), new Map([['limit', 5]]), Promise.resolve({ limit: 5 }), cycle,
-    Object.create({ limit: 5 }), { limit: () => 5 }, { limit: ref(5) }, { limit: NaN }, { limit: new Date(NaN) }];
+  const forms = [
+    new Form(),
+    new FormData(),
+    new Map([['limit', 5]]),
+    Promise.resolve({ limit: 5 }),
+    cycle,
+    Object.create({ limit: 5 }),
+    { limit: () => 5 },
+    { limit: ref(5) },
+    { limit: NaN },
+    { limit: new Date(NaN) },
+  ];
   for (const form of forms) {
     const rejection = { reason: 'MALFORMED', message: /^Cap.*: expected/ };
     await assert.rejects(signStatement(client.chainId, schema, 'Cap', form, [key]), rejection);

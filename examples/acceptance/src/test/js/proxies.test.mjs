@@ -4,7 +4,7 @@ import { describe, test } from 'node:test';
 import { Key, connect } from './tallystick.mjs';
 
 const { SHIPPED, CARELESS } = process.env;
-const clientAt = async url => connect(url, { key: await Key.generate() });
+const clientAt = async (url) => connect(url, { key: await Key.generate() });
 
 function give(client, order, note = '') {
   return client.call('grants', 'Give', { order, to: client.account, amount: 5, purpose: 'SPORT', note, ages: [] });
@@ -23,7 +23,7 @@ async function callAndFollow(client, order, onConnection) {
 }
 
 describe('behind nginx', { concurrency: true }, () => {
-  const working = [SHIPPED, ...['defaults', 'unstripped/', 'buffering'].map(prefix => `${CARELESS}/${prefix}`)];
+  const working = [SHIPPED, ...['defaults', 'unstripped/', 'buffering'].map((prefix) => `${CARELESS}/${prefix}`)];
   for (const [index, url] of working.entries()) {
     test(`calls, streams and proofs work at ${url}`, async () => {
       const client = await clientAt(url);
@@ -35,7 +35,7 @@ describe('behind nginx', { concurrency: true }, () => {
   test('a stream that the proxy cuts when idle goes on where it was', async () => {
     const client = await clientAt(`${CARELESS}/impatient`);
     const calls = [];
-    const onConnection = connected => connected || calls.push(client.call('api', 'Add', { number: 1, type: 'cut' }));
+    const onConnection = (connected) => connected || calls.push(client.call('api', 'Add', { number: 1, type: 'cut' }));
     for await (const { data } of client.stream('events', { contract: 'api', onConnection })) {
       assert.equal(data.value.type, 'cut');
       break;
@@ -62,7 +62,7 @@ describe('behind nginx', { concurrency: true }, () => {
 
   test('a position is refused by a node with another history or without its block', async () => {
     const [client, other] = await Promise.all([clientAt(SHIPPED), clientAt(`${CARELESS}/other`)]);
-    const positionAt = async from => {
+    const positionAt = async (from) => {
       for await (const { position } of client.stream('blocks', { from })) return position;
     };
     await assert.rejects(other.stream('blocks', { from: await positionAt(1) }).next(), { reason: 'LOST_HISTORY' });

@@ -39,8 +39,8 @@ function gauge(used, limit) {
  */
 export function quotaCard(quotas) {
   if (quotas.length === 0) return null;
-  const heads = ['quotaOwner', 'quotaDaily', 'quotaState'].map(word => t(word));
-  const rows = quotas.map(entry => [
+  const heads = ['quotaOwner', 'quotaDaily', 'quotaState'].map((word) => t(word));
+  const rows = quotas.map((entry) => [
     entry.organisation ? el('bdi', entry.organisation) : el('span.soft', t('noOrganisation')),
     gauge(Number(entry.bytesUsed), Number(entry.bytesPerDay)),
     gauge(Number(entry.stateUsed), Number(entry.stateBytes)),

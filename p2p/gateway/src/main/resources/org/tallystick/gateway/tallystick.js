@@ -3,8 +3,8 @@
 
 /** Controls, format characters such as direction overrides, unusual spaces, blank letters, and private code points. */
 const HIDDEN = new RegExp(
-  '(?![ \\u00a0\\u202f])'
-    + '[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Z}\\u034f\\u115f\\u1160\\u17b4\\u17b5\\u2800\\u3164\\uffa0]',
+  '(?![ \\u00a0\\u202f])' +
+    '[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Z}\\u034f\\u115f\\u1160\\u17b4\\u17b5\\u2800\\u3164\\uffa0]',
   'gu',
 );
 
@@ -14,8 +14,8 @@ const HIDDEN = new RegExp(
  * @returns {string} one line, in which each character that does not show as itself has become its JSON escape
  */
 export function safeText(text) {
-  const escape = unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return String(text).replace(HIDDEN, hidden => hidden.split('').map(escape).join(''));
+  const escape = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return String(text).replace(HIDDEN, (hidden) => hidden.split('').map(escape).join(''));
 }
 
 /**
@@ -43,13 +43,13 @@ function check(holds, message, reason = 'MALFORMED') {
 
 /** Ties the methods of an object to it, so that they also work through a Proxy, as in Vue, and as callbacks. */
 function bindMethods(object, prototype) {
-  for (const name of Object.getOwnPropertyNames(prototype).filter(name => name !== 'constructor')) {
+  for (const name of Object.getOwnPropertyNames(prototype).filter((name) => name !== 'constructor')) {
     Object.defineProperty(object, name, { value: object[name].bind(object), writable: true, configurable: true });
   }
 }
 
 /** Unlike instanceof, this also knows a Date of another frame or of a test runner's sandbox. */
-const isDateObject = value => Object.prototype.toString.call(value) === '[object Date]';
+const isDateObject = (value) => Object.prototype.toString.call(value) === '[object Date]';
 
 /** Deeper than any record of a contract, so only a cycle reaches it. */
 const MAX_DEPTH = 64;
@@ -86,7 +86,7 @@ function snapshot(value, path, depth = 0) {
 }
 
 /** A field of a record. An absent one named `constructor` or `valueOf` is not the function that all objects inherit. */
-const fieldOf = (record, name) => typeof record[name] === 'function' ? undefined : record[name];
+const fieldOf = (record, name) => (typeof record[name] === 'function' ? undefined : record[name]);
 
 function requireCrypto() {
   check(globalThis.crypto?.subtle, 'there is no Web Crypto here: use HTTPS or loopback, or Node 20', 'UNSUPPORTED');
@@ -95,20 +95,25 @@ function requireCrypto() {
 // Bytes
 
 const ZERO = '00'.repeat(32);
-const utf8 = text => new TextEncoder().encode(text);
-const fromUtf8 = bytes => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+const utf8 = (text) => new TextEncoder().encode(text);
+const fromUtf8 = (bytes) => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
 const times = (count, read) => Array.from({ length: count }, read);
 
-export const toHex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join('');
+export const toHex = (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 export function fromHex(hex) {
-  check(typeof hex === 'string' && hex.length % 2 === 0 && !/[^0-9a-f]/i.test(hex), 'expected pairs of hexadecimal digits');
+  check(
+    typeof hex === 'string' && hex.length % 2 === 0 && !/[^0-9a-f]/i.test(hex),
+    'expected pairs of hexadecimal digits',
+  );
   return Uint8Array.from({ length: hex.length / 2 }, (_, i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16));
 }
 
 /** Joins byte arrays, single bytes, hexadecimal texts, and lists of these. */
 function join(...parts) {
-  const all = parts.flat(Infinity).map(part => typeof part === 'string' ? fromHex(part) : typeof part === 'number' ? [part] : part);
+  const all = parts
+    .flat(Infinity)
+    .map((part) => (typeof part === 'string' ? fromHex(part) : typeof part === 'number' ? [part] : part));
   const out = new Uint8Array(all.reduce((sum, part) => sum + part.length, 0));
   let at = 0;
   for (const part of all) {
@@ -120,17 +125,21 @@ function join(...parts) {
 
 function uint(size, value) {
   check(BigInt(value) >= 0n && BigInt(value) < 1n << BigInt(8 * size), `${value} does not fit ${size} bytes`);
-  return BigInt(value).toString(16).padStart(2 * size, '0');
+  return BigInt(value)
+    .toString(16)
+    .padStart(2 * size, '0');
 }
 
 const sized = (size, bytes) => [uint(size, bytes.length), bytes];
-const tag = name => utf8(`tallystick/${name}`.padEnd(16));
-const keyBytes = key => [1, key.slice('ed25519:'.length)];
+const tag = (name) => utf8(`tallystick/${name}`.padEnd(16));
+const keyBytes = (key) => [1, key.slice('ed25519:'.length)];
 const sha256 = async (...parts) => toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', join(parts))));
 
 class Reader {
   at = 0;
-  constructor(bytes) { this.all = bytes; }
+  constructor(bytes) {
+    this.all = bytes;
+  }
 
   /** Reads a value that fills the bytes exactly. */
   static whole(bytes, read) {
@@ -142,10 +151,12 @@ class Reader {
 
   raw(size) {
     check(size >= 0 && this.at + size <= this.all.length, 'the bytes end too early');
-    return this.all.subarray(this.at, this.at += size);
+    return this.all.subarray(this.at, (this.at += size));
   }
 
-  big(size) { return BigInt(`0x${toHex(this.raw(size))}`); }
+  big(size) {
+    return BigInt(`0x${toHex(this.raw(size))}`);
+  }
 
   uint(size, max = Number.MAX_SAFE_INTEGER) {
     const value = this.big(size);
@@ -153,12 +164,24 @@ class Reader {
     return Number(value);
   }
 
-  expect(...parts) { check(toHex(this.raw(join(parts).length)) === toHex(join(parts)), 'unknown mark or version'); }
-  hash() { return toHex(this.raw(32)); }
-  bytes(size, max) { return this.raw(this.uint(size, max)); }
-  text() { return fromUtf8(this.bytes(2)); }
-  list(size, read, max = 65_535) { return times(this.uint(size, max), read); }
-  since(start) { return this.all.subarray(start, this.at); }
+  expect(...parts) {
+    check(toHex(this.raw(join(parts).length)) === toHex(join(parts)), 'unknown mark or version');
+  }
+  hash() {
+    return toHex(this.raw(32));
+  }
+  bytes(size, max) {
+    return this.raw(this.uint(size, max));
+  }
+  text() {
+    return fromUtf8(this.bytes(2));
+  }
+  list(size, read, max = 65_535) {
+    return times(this.uint(size, max), read);
+  }
+  since(start) {
+    return this.all.subarray(start, this.at);
+  }
 
   key() {
     this.expect(1);
@@ -169,11 +192,16 @@ class Reader {
 // Values by schema
 
 const NUMBERS = { long: [8, 1n << 63n], instant: [8, 1n << 63n], int: [4, 1n << 31n], amount: [8, 0n] };
-const HEX = { hash: /^[0-9a-f]{64}$/, account: /^[0-9a-f]{64}$/, key: /^ed25519:[0-9a-f]{64}$/, signature: /^ed25519:[0-9a-f]{64}:[0-9a-f]{128}$/ };
+const HEX = {
+  hash: /^[0-9a-f]{64}$/,
+  account: /^[0-9a-f]{64}$/,
+  key: /^ed25519:[0-9a-f]{64}$/,
+  signature: /^ed25519:[0-9a-f]{64}:[0-9a-f]{128}$/,
+};
 const NAME = { type: 'text', max: 64 };
-const named = operations => ({ type: 'named', of: operations.map(one => one.name) });
-const isDate = millis => millis >= -62_135_596_800_000 && millis <= 253_402_300_799_999;
-const instant = millis => isDate(millis) ? new Date(Number(millis)).toISOString() : String(millis);
+const named = (operations) => ({ type: 'named', of: operations.map((one) => one.name) });
+const isDate = (millis) => millis >= -62_135_596_800_000 && millis <= 253_402_300_799_999;
+const instant = (millis) => (isDate(millis) ? new Date(Number(millis)).toISOString() : String(millis));
 
 /** The bytes of a value. Numbers may also be BigInt or safe integers, and times Date. */
 export const encode = (schema, type, value, path = 'value') => join(write(schema, type, snapshot(value, path), path));
@@ -186,23 +214,34 @@ function write(schema, { type, of, max }, value, path) {
   const expect = (holds, what) => check(holds, `${path}: expected ${what}`);
   if (Object.hasOwn(NUMBERS, type)) {
     const [size, offset] = NUMBERS[type];
-    const number = type === 'instant' && (isDateObject(value) || /T.*(Z|[+-]\d\d:\d\d)$/.test(value)) ? +new Date(value) : value;
-    expect(/^-?\d+$/.test(number) && (typeof number !== 'number' || Number.isSafeInteger(number)),
-      type === 'instant' ? 'a time such as 2026-01-31T09:00:00Z' : 'a whole number');
-    expect(BigInt(number) >= -offset && BigInt(number) < 1n << BigInt(8 * size - 1), `a number in the range of ${type}`);
+    const number =
+      type === 'instant' && (isDateObject(value) || /T.*(Z|[+-]\d\d:\d\d)$/.test(value)) ? +new Date(value) : value;
+    expect(
+      /^-?\d+$/.test(number) && (typeof number !== 'number' || Number.isSafeInteger(number)),
+      type === 'instant' ? 'a time such as 2026-01-31T09:00:00Z' : 'a whole number',
+    );
+    expect(
+      BigInt(number) >= -offset && BigInt(number) < 1n << BigInt(8 * size - 1),
+      `a number in the range of ${type}`,
+    );
     return uint(size, BigInt(number) + offset);
   } else if (Object.hasOwn(HEX, type)) {
     expect(typeof value === 'string' && HEX[type].test(value), `the form ${HEX[type].source}`);
     return value.replace('ed25519:', '01').replace(':', '');
   }
   switch (type) {
-    case 'nothing': return [];
-    case 'optional': return value == null ? 0 : [1, write(schema, of, value, path)];
+    case 'nothing':
+      return [];
+    case 'optional':
+      return value == null ? 0 : [1, write(schema, of, value, path)];
     case 'boolean':
       expect(typeof value === 'boolean', 'true or false');
       return +value;
     case 'text':
-      expect(typeof value === 'string' && !/[\0\p{Cs}]/u.test(value) && utf8(value).length <= max, `a text of at most ${max} bytes`);
+      expect(
+        typeof value === 'string' && !/[\0\p{Cs}]/u.test(value) && utf8(value).length <= max,
+        `a text of at most ${max} bytes`,
+      );
       return [utf8(value), 0];
     case 'bytes':
       expect(typeof value === 'string' && value.length <= 2 * max, `at most ${max} bytes in hexadecimal; '' for none`);
@@ -221,14 +260,16 @@ function write(schema, { type, of, max }, value, path) {
     expect(parts.includes(value), `one of ${parts.join(', ')}`);
     return parts.indexOf(value);
   }
-  const names = parts.map(field => field.name);
-  expect(value && typeof value === 'object' && Object.keys(value).every(name => name === '_type' || names.includes(name)),
-    `the fields ${names.join(', ')}`);
-  return parts.map(field => write(schema, field, fieldOf(value, field.name), `${path}.${field.name}`));
+  const names = parts.map((field) => field.name);
+  expect(
+    value && typeof value === 'object' && Object.keys(value).every((name) => name === '_type' || names.includes(name)),
+    `the fields ${names.join(', ')}`,
+  );
+  return parts.map((field) => write(schema, field, fieldOf(value, field.name), `${path}.${field.name}`));
 }
 
 /** The value that some bytes stand for. */
-export const decode = (schema, type, bytes) => Reader.whole(bytes, input => read(schema, type, input));
+export const decode = (schema, type, bytes) => Reader.whole(bytes, (input) => read(schema, type, input));
 
 /** A call as `{contract, name, value}`. */
 export function decodeCall(schema, bytes) {
@@ -243,14 +284,23 @@ function read(schema, { type, of, max }, input) {
     return type === 'int' ? Number(number) : type === 'instant' ? instant(number) : String(number);
   }
   switch (type) {
-    case 'nothing': return null;
-    case 'boolean': return input.uint(1, 1) === 1;
-    case 'hash': case 'account': return input.hash();
-    case 'key': return input.key();
-    case 'signature': return `${input.key()}:${toHex(input.raw(64))}`;
-    case 'bytes': return toHex(input.bytes(2, max));
-    case 'optional': return input.uint(1, 1) ? read(schema, of, input) : null;
-    case 'list': return input.list(2, () => read(schema, of, input), max);
+    case 'nothing':
+      return null;
+    case 'boolean':
+      return input.uint(1, 1) === 1;
+    case 'hash':
+    case 'account':
+      return input.hash();
+    case 'key':
+      return input.key();
+    case 'signature':
+      return `${input.key()}:${toHex(input.raw(64))}`;
+    case 'bytes':
+      return toHex(input.bytes(2, max));
+    case 'optional':
+      return input.uint(1, 1) ? read(schema, of, input) : null;
+    case 'list':
+      return input.list(2, () => read(schema, of, input), max);
     case 'text': {
       const size = input.all.indexOf(0, input.at) - input.at;
       check(size >= 0 && size <= max, `a text has at most ${max} bytes`);
@@ -264,14 +314,18 @@ function read(schema, { type, of, max }, input) {
   }
   const parts = schema.types[type];
   if (typeof parts[0] === 'string') return parts[input.uint(1, parts.length - 1)];
-  return Object.fromEntries(parts.map(field => [field.name, read(schema, field, input)]).filter(([, value]) => value !== null));
+  return Object.fromEntries(
+    parts.map((field) => [field.name, read(schema, field, input)]).filter(([, value]) => value !== null),
+  );
 }
 
 // Keys and signatures
 
 /** An Ed25519 key. `publicKey` is `ed25519:…`; `account` is the id of the account that began with it. */
 export class Key {
-  constructor() { bindMethods(this, Key.prototype); }
+  constructor() {
+    bindMethods(this, Key.prototype);
+  }
 
   /**
    * The key that structuredClone, postMessage or IndexedDB has made a plain object of.
@@ -293,8 +347,9 @@ export class Key {
   /** Reads a key as `openssl genpkey -algorithm ed25519` writes it. It cannot be exported again. */
   static async fromPem(text) {
     requireCrypto();
-    const bytes = base64 => Uint8Array.from(atob(base64), letter => letter.charCodeAt(0));
-    const load = exportable => crypto.subtle.importKey('pkcs8', bytes(text.replace(/-----.*?-----|\s/g, '')), 'Ed25519', exportable, ['sign']);
+    const bytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+    const load = (exportable) =>
+      crypto.subtle.importKey('pkcs8', bytes(text.replace(/-----.*?-----|\s/g, '')), 'Ed25519', exportable, ['sign']);
     try {
       const { x } = await crypto.subtle.exportKey('jwk', await load(true));
       return await Key.#of(await load(false), bytes(x.replaceAll('-', '+').replaceAll('_', '/')));
@@ -304,10 +359,16 @@ export class Key {
   }
 
   /** The key that 32 secret bytes stand for, as Java's PrivateKey.fromSeed. */
-  static fromSeed(seed) { return Key.fromPem(btoa(String.fromCharCode(...fromHex('302e020100300506032b657004220420'), ...seed))); }
+  static fromSeed(seed) {
+    return Key.fromPem(btoa(String.fromCharCode(...fromHex('302e020100300506032b657004220420'), ...seed)));
+  }
 
   static async #of(secret, raw) {
-    return Object.assign(new Key(), { secret, publicKey: `ed25519:${toHex(raw)}`, account: await accountOf(`ed25519:${toHex(raw)}`) });
+    return Object.assign(new Key(), {
+      secret,
+      publicKey: `ed25519:${toHex(raw)}`,
+      account: await accountOf(`ed25519:${toHex(raw)}`),
+    });
   }
 
   static #stored(work) {
@@ -328,27 +389,33 @@ export class Key {
 
   /** The key that this browser keeps under a name, or undefined. */
   static async load(name = 'key') {
-    const kept = await Key.#stored(keys => keys.get(name));
+    const kept = await Key.#stored((keys) => keys.get(name));
     return kept && Key.from(kept);
   }
 
-  static forget(name = 'key') { return Key.#stored(keys => keys.delete(name)); }
+  static forget(name = 'key') {
+    return Key.#stored((keys) => keys.delete(name));
+  }
 
   /** Keeps the key in this browser; fails rather than replace another. */
-  save(name = 'key') { return Key.#stored(keys => keys.add({ ...this }, name)); }
+  save(name = 'key') {
+    return Key.#stored((keys) => keys.add({ ...this }, name));
+  }
 
   async toPem() {
     const base64 = btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.exportKey('pkcs8', this.secret))));
-    return ['BEGIN', 'END'].map(mark => `-----${mark} PRIVATE KEY-----\n`).join(`${base64}\n`);
+    return ['BEGIN', 'END'].map((mark) => `-----${mark} PRIVATE KEY-----\n`).join(`${base64}\n`);
   }
 
   /** The public key and its signature, as `ed25519:KEY:SIGNATURE`. */
-  async sign(message) { return `${this.publicKey}:${toHex(new Uint8Array(await crypto.subtle.sign('Ed25519', this.secret, message)))}`; }
+  async sign(message) {
+    return `${this.publicKey}:${toHex(new Uint8Array(await crypto.subtle.sign('Ed25519', this.secret, message)))}`;
+  }
 }
 
 async function signAll(keys, ...message) {
-  const signers = keys.map(key => key.sign ? key : Key.from(key));
-  return (await Promise.all(signers.map(signer => signer.sign(join(message))))).sort();
+  const signers = keys.map((key) => (key.sign ? key : Key.from(key)));
+  return (await Promise.all(signers.map((signer) => signer.sign(join(message))))).sort();
 }
 
 async function isSigned(key, signature, ...message) {
@@ -357,26 +424,46 @@ async function isSigned(key, signature, ...message) {
 }
 
 /** The id of the account that began with a public key. */
-export const accountOf = publicKey => sha256(tag('acct'), 1, keyBytes(publicKey)[1]);
+export const accountOf = (publicKey) => sha256(tag('acct'), 1, keyBytes(publicKey)[1]);
 
 /** The account under which a contract acts, such as that of the governors together. */
-export const contractAccount = name => sha256(tag('contr'), sized(2, utf8(name)));
+export const contractAccount = (name) => sha256(tag('contr'), sized(2, utf8(name)));
 
 /** Signs a transaction without a gateway; gives `{id, body, signatures}` for Client.submit. */
-export async function signTransaction({ chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments = [] }, keys) {
-  const body = join(1, chainId, sender, uint(2, lane), uint(8, sequence), uint(8, validUntil), sized(2, utf8(contract)),
-    sized(4, call), uint(8, resourceLimit), sized(1, attachments));
+export async function signTransaction(
+  { chainId, sender, lane, sequence, validUntil, contract, call, resourceLimit, attachments = [] },
+  keys,
+) {
+  const body = join(
+    1,
+    chainId,
+    sender,
+    uint(2, lane),
+    uint(8, sequence),
+    uint(8, validUntil),
+    sized(2, utf8(contract)),
+    sized(4, call),
+    uint(8, resourceLimit),
+    sized(1, attachments),
+  );
   const id = await sha256(tag('txid'), body);
   return { id, body: toHex(body), signatures: await signAll(keys, tag('tx/1'), chainId, id) };
 }
 
-const statementMessage = (chainId, schema, name, fields, signer) =>
-  [tag('state'), chainId, sized(2, utf8(schema.contract)), encode(schema, { type: 'named', of: [name] }, fields, name), signer];
+const statementMessage = (chainId, schema, name, fields, signer) => [
+  tag('state'),
+  chainId,
+  sized(2, utf8(schema.contract)),
+  encode(schema, { type: 'named', of: [name] }, fields, name),
+  signer,
+];
 
 /** Whether a `Signed<name>` has signatures and all are right. Whether their keys are the signer's is for the caller to check. */
 export async function verifyStatement(chainId, schema, name, { statement, signer, signatures }) {
   const message = statementMessage(chainId, schema, name, statement, signer);
-  const right = await Promise.all(signatures.map(one => isSigned(one.slice(0, -129), fromHex(one.slice(-128)), ...message)));
+  const right = await Promise.all(
+    signatures.map((one) => isSigned(one.slice(0, -129), fromHex(one.slice(-128)), ...message)),
+  );
   return right.length > 0 && right.every(Boolean);
 }
 
@@ -398,7 +485,7 @@ const MEMBER_NAME = new RegExp(`^'?${WORD}(?:(?:[ ._'-]| ')${WORD})*$`);
 /** Reads a list of validators or governors, each of which begins with a name of its own. */
 function readMembers(input, size, readRest) {
   const members = input.list(size, () => ({ name: fromUtf8(input.bytes(2, 64)), ...readRest() }));
-  const distinct = values => new Set(values).size === members.length;
+  const distinct = (values) => new Set(values).size === members.length;
   check(members.length > 0 && members.every(({ name }) => MEMBER_NAME.test(name)), 'a name is missing or malformed');
   check(distinct(members.map(({ name }) => name.toLowerCase())), 'a name stands twice');
   check(distinct(members.map(({ key }) => key)), 'a key stands twice');
@@ -416,7 +503,7 @@ function withGovernance(config, input, governed) {
 }
 
 /** The configuration of an epoch: validators, parameters and governors. */
-const readConfig = input => withGovernance(readValidatorsAndParameters(input), input, input.uint(1, 1) === 1);
+const readConfig = (input) => withGovernance(readValidatorsAndParameters(input), input, input.uint(1, 1) === 1);
 
 /** A genesis has other fields between the two. */
 function readValidatorsAndParameters(input, between = () => {}) {
@@ -438,12 +525,21 @@ function readValidatorsAndParameters(input, between = () => {}) {
 /** Reads the bytes of a genesis. Its `chainId` is their hash: compare it with one that you trust. */
 export async function readGenesis(bytes) {
   const chainId = await sha256(tag('chain'), bytes);
-  return Reader.whole(bytes, input => {
+  return Reader.whole(bytes, (input) => {
     const version = input.uint(2, 2);
     const genesis = { chainId, network: input.text(), time: instant(input.big(8)), engine: input.text() };
     const config = readValidatorsAndParameters(input, () => [input.uint(1), input.list(4, () => input.key())]);
-    genesis.contracts = input.list(4, () => ({ name: input.text(), version: input.uint(4), schema: fromUtf8(input.bytes(4)) }));
-    input.list(4, () => [input.raw(33), input.list(1, () => input.key()), input.uint(1), input.list(1, () => input.hash())]);
+    genesis.contracts = input.list(4, () => ({
+      name: input.text(),
+      version: input.uint(4),
+      schema: fromUtf8(input.bytes(4)),
+    }));
+    input.list(4, () => [
+      input.raw(33),
+      input.list(1, () => input.key()),
+      input.uint(1),
+      input.list(1, () => input.hash()),
+    ]);
     genesis.config = withGovernance(config, input, version === 2);
     return genesis;
   });
@@ -455,7 +551,7 @@ export async function readGenesis(bytes) {
  * @returns {{chainId: string, height: number, block: string, config: object}}
  */
 export function readCheckpoint(bytes) {
-  return Reader.whole(bytes, input => {
+  return Reader.whole(bytes, (input) => {
     input.expect(tag('check'), 1);
     return { chainId: input.hash(), height: input.uint(8), block: input.hash(), config: readConfig(input) };
   });
@@ -473,41 +569,74 @@ function trustAnchor({ chainId, config }, checkpoint) {
 
 async function readHeader(bytes) {
   const hash = await sha256(tag('block'), bytes);
-  return Reader.whole(bytes, input => {
+  return Reader.whole(bytes, (input) => {
     input.expect(0, 1);
     return {
-      hash, chainId: input.hash(), height: input.uint(8), parent: input.hash(), timestamp: input.uint(8), proposer: input.key(),
-      count: input.uint(4), transactionRoot: input.hash(), receiptRoot: input.hash(), stateRoot: input.hash(),
-      historyRoot: input.hash(), config: input.hash(), nextConfig: input.hash(), engineFields: toHex(input.bytes(2)),
+      hash,
+      chainId: input.hash(),
+      height: input.uint(8),
+      parent: input.hash(),
+      timestamp: input.uint(8),
+      proposer: input.key(),
+      count: input.uint(4),
+      transactionRoot: input.hash(),
+      receiptRoot: input.hash(),
+      stateRoot: input.hash(),
+      historyRoot: input.hash(),
+      config: input.hash(),
+      nextConfig: input.hash(),
+      engineFields: toHex(input.bytes(2)),
     };
   });
 }
 
 /** The names of the validators whose finalize votes a certificate of the engine bft holds. */
 async function checkCertificate(header, certificate, { epoch, validators }) {
-  const { view, votes } = Reader.whole(certificate, input => {
+  const { view, votes } = Reader.whole(certificate, (input) => {
     input.expect(1, 0, header.chainId, uint(8, epoch), 1, 3, 3);
     const view = input.raw(8);
     proven(input.uint(8) === header.height && input.hash() === header.hash, 'the certificate is of another block');
     const bitmap = input.raw((validators.length + 7) >> 3);
-    return { view, votes: validators.filter((_, i) => bitmap[i >> 3] >> (i & 7) & 1).map(one => ({ ...one, signature: input.bytes(2) })) };
+    return {
+      view,
+      votes: validators
+        .filter((_, i) => (bitmap[i >> 3] >> (i & 7)) & 1)
+        .map((one) => ({ ...one, signature: input.bytes(2) })),
+    };
   });
   proven(header.engineFields === uint(8, epoch), 'the block is of another epoch');
-  proven(votes.length >= validators.length - Math.floor((validators.length - 1) / 3), 'too few validators signed the block');
+  proven(
+    votes.length >= validators.length - Math.floor((validators.length - 1) / 3),
+    'too few validators signed the block',
+  );
   for (const { name, key, signature } of votes) {
-    proven(await isSigned(key, signature, tag('cons1'), header.chainId, 3, uint(8, epoch), view, uint(8, header.height), header.hash),
-      `the signature of ${name} is wrong`);
+    proven(
+      await isSigned(
+        key,
+        signature,
+        tag('cons1'),
+        header.chainId,
+        3,
+        uint(8, epoch),
+        view,
+        uint(8, header.height),
+        header.hash,
+      ),
+      `the signature of ${name} is wrong`,
+    );
   }
-  return votes.map(vote => vote.name);
+  return votes.map((vote) => vote.name);
 }
 
 /** Checks the signatures of the governors of the epoch that a recovery ends, and describes it. */
 async function checkRecovery(header, certificate, { governors, recoveryThreshold }, next) {
   const statement = join(1, uint(8, header.height - 1), header.parent, uint(8, header.timestamp), next.bytes);
-  const signatures = new Map(Reader.whole(certificate, input => {
-    input.expect(statement);
-    return input.list(1, () => [input.key(), input.raw(64)]);
-  }));
+  const signatures = new Map(
+    Reader.whole(certificate, (input) => {
+      input.expect(statement);
+      return input.list(1, () => [input.key(), input.raw(64)]);
+    }),
+  );
   const message = join(tag('recov'), header.chainId, statement);
   const signers = governors.filter(({ key }) => signatures.has(key));
   proven(signers.length === signatures.size, 'a key that is no recovery key of its epoch signed the recovery');
@@ -531,9 +660,14 @@ async function checkIncluded(input, entry, index, size, root) {
     const left = 2 ** ((count - 1).toString(2).length - 1);
     const sibling = path.pop();
     proven(sibling, 'a path is too short');
-    return at < left ? sha256(1, await climb(at, left), sibling) : sha256(1, sibling, await climb(at - left, count - left));
+    return at < left
+      ? sha256(1, await climb(at, left), sibling)
+      : sha256(1, sibling, await climb(at - left, count - left));
   };
-  proven(index < size && await climb(index, size) === root && path.length === 0, 'an entry is not in the block that it names');
+  proven(
+    index < size && (await climb(index, size)) === root && path.length === 0,
+    'an entry is not in the block that it names',
+  );
 }
 
 function readKeyProof(input) {
@@ -544,9 +678,12 @@ function readKeyProof(input) {
 /** The state root that the bytes of a key proof lead to; `value` is null for a key without one. */
 export async function stateRoot(space, key, value, proof) {
   const { end, other, siblings } = Reader.whole(proof, readKeyProof);
-  const bits = hash => BigInt(`0x${hash}`).toString(2).padStart(256, '0').slice(0, siblings.length);
+  const bits = (hash) => BigInt(`0x${hash}`).toString(2).padStart(256, '0').slice(0, siblings.length);
   const hashed = await sha256(tag('state'), sized(1, utf8(space)), key);
-  proven((end === 1) === (value !== null) && (!other || other[0] !== hashed && bits(other[0]) === bits(hashed)), 'the path is of another key');
+  proven(
+    (end === 1) === (value !== null) && (!other || (other[0] !== hashed && bits(other[0]) === bits(hashed))),
+    'the path is of another key',
+  );
   let hash = end === 0 ? ZERO : await sha256(0, other || [hashed, await sha256(value)]);
   for (const [i, sibling] of siblings.entries()) {
     hash = await sha256(1, bits(hashed).at(-1 - i) === '0' ? [hash, sibling] : [sibling, hash]);
@@ -558,8 +695,15 @@ async function readTransaction(bytes) {
   const input = new Reader(bytes);
   input.expect(1);
   const transaction = {
-    chainId: input.hash(), sender: input.hash(), lane: input.uint(2), sequence: input.big(8), validUntil: input.big(8),
-    contract: input.text(), call: input.bytes(4), resourceLimit: input.big(8), attachments: input.list(1, () => input.hash()),
+    chainId: input.hash(),
+    sender: input.hash(),
+    lane: input.uint(2),
+    sequence: input.big(8),
+    validUntil: input.big(8),
+    contract: input.text(),
+    call: input.bytes(4),
+    resourceLimit: input.big(8),
+    attachments: input.list(1, () => input.hash()),
   };
   return { id: await sha256(tag('txid'), input.since(0)), ...transaction };
 }
@@ -569,8 +713,12 @@ function readReceipt(input) {
   input.expect(1);
   const place = { id: input.hash(), height: input.uint(8), index: input.uint(4) };
   const kind = input.uint(1, 3);
-  const outcome = kind === 1 ? { status: 'SUCCEEDED', result: input.bytes(2) }
-    : kind === 2 ? { status: 'REVERTED', revert: record() } : { status: 'FAILED', cause: input.uint(1) };
+  const outcome =
+    kind === 1
+      ? { status: 'SUCCEEDED', result: input.bytes(2) }
+      : kind === 2
+        ? { status: 'REVERTED', revert: record() }
+        : { status: 'FAILED', cause: input.uint(1) };
   return { ...place, ...outcome, resources: input.big(8), events: input.list(1, record) };
 }
 
@@ -587,9 +735,17 @@ async function checkClaim(input, block, found) {
     found.receipts.push(receipt);
   } else {
     proven(kind === 3, 'this client checks claims about transactions, receipts and state');
-    const [space, key, value, start] = [input.text(), input.bytes(2), input.uint(1, 1) ? input.bytes(4) : null, input.at];
+    const [space, key, value, start] = [
+      input.text(),
+      input.bytes(2),
+      input.uint(1, 1) ? input.bytes(4) : null,
+      input.at,
+    ];
     readKeyProof(input);
-    proven(await stateRoot(space, key, value, input.since(start)) === block.stateRoot, 'a value is not in the state of the block');
+    proven(
+      (await stateRoot(space, key, value, input.since(start))) === block.stateRoot,
+      'a value is not in the state of the block',
+    );
     found.values.push({ space, key: toHex(key), value });
   }
 }
@@ -602,8 +758,10 @@ function checkAgainstTrusted(trusted, height, hash) {
 /** Checks that a header is of this ledger and configuration, and above a height. */
 async function checkBelongs(header, trusted, config, above) {
   proven(header.chainId === trusted.chainId, 'the proof is of another ledger');
-  proven(header.config === await sha256(tag('conf'), config.bytes) && header.height > above,
-    `block ${header.height} does not follow from what is trusted, epoch ${trusted.config.epoch}`);
+  proven(
+    header.config === (await sha256(tag('conf'), config.bytes)) && header.height > above,
+    `block ${header.height} does not follow from what is trusted, epoch ${trusted.config.epoch}`,
+  );
   checkAgainstTrusted(trusted, header.height, header.hash);
 }
 
@@ -624,8 +782,10 @@ async function checkSteps(input, trusted) {
     } else {
       await checkCertificate(last, certificate, config);
     }
-    proven(last.nextConfig === await sha256(tag('conf'), next.bytes) && next.epoch === config.epoch + 1,
-      'a block does not name the next validators');
+    proven(
+      last.nextConfig === (await sha256(tag('conf'), next.bytes)) && next.epoch === config.epoch + 1,
+      'a block does not name the next validators',
+    );
     [config, height] = [next, last.height];
   }
   return { config, height, recoveries };
@@ -633,7 +793,7 @@ async function checkSteps(input, trusted) {
 
 async function checkProof(trusted, file) {
   const input = new Reader(file.subarray(0, -32));
-  proven(await sha256(input.all) === toHex(file.subarray(-32)), 'the file is damaged');
+  proven((await sha256(input.all)) === toHex(file.subarray(-32)), 'the file is damaged');
   input.expect(tag('proof'), 1);
   const { config, height, recoveries } = await checkSteps(input, trusted);
   const attested = await readHeader(input.bytes(2));
@@ -648,10 +808,19 @@ async function checkProof(trusted, file) {
   for (let claims = input.uint(2, 1_000); claims > 0; claims--) await checkClaim(input, block, found);
   proven(input.at === input.all.length, 'bytes are left after the proof');
   const isNewer = attested.height > trusted.height;
-  const newest = isNewer ? { chainId: trusted.chainId, height: attested.height, block: attested.hash, config } : trusted;
+  const newest = isNewer
+    ? { chainId: trusted.chainId, height: attested.height, block: attested.hash, config }
+    : trusted;
   return {
-    height: String(block.height), hash: block.hash, time: instant(block.timestamp), signers,
-    validators: config.validators.length, recoveries, checkpoint: writeCheckpoint(newest), ...found, file,
+    height: String(block.height),
+    hash: block.hash,
+    time: instant(block.timestamp),
+    signers,
+    validators: config.validators.length,
+    recoveries,
+    checkpoint: writeCheckpoint(newest),
+    ...found,
+    file,
   };
 }
 
@@ -668,13 +837,14 @@ async function checkProof(trusted, file) {
  */
 export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries = [] } = {}) {
   check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
-  const proof = await checkProof(trustAnchor(genesis, checkpoint), file).catch(cause => {
+  const proof = await checkProof(trustAnchor(genesis, checkpoint), file).catch((cause) => {
     throw new LedgerError(cause.name === 'NotSupportedError' ? 'UNSUPPORTED' : 'BAD_PROOF', cause.message, { cause });
   });
   const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
   if (recovery) {
-    const message = `the proof leads over recovery ${recovery.id} after block ${recovery.height}; `
-      + 'accept it only if the present governors confirm its id';
+    const message =
+      `the proof leads over recovery ${recovery.id} after block ${recovery.height}; ` +
+      'accept it only if the present governors confirm its id';
     throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
   }
   return proof;
@@ -704,7 +874,7 @@ const MAX_HELD_CONNECTIONS = 2;
 
 /** Waits for a time, or until a signal aborts. */
 function pause(millis, signal) {
-  return new Promise(resolve => {
+  return new Promise((resolve) => {
     const end = () => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', end);
@@ -715,7 +885,7 @@ function pause(millis, signal) {
   });
 }
 
-const isPassing = error => error.reason === 'UNREACHABLE' || error.status === 429 || error.status >= 500;
+const isPassing = (error) => error.reason === 'UNREACHABLE' || error.status === 429 || error.status >= 500;
 
 /** The error for an answer that a proxy, a sign-in page or another server gave in the gateway's place. */
 function notFromGateway({ status, type, url }) {
@@ -733,8 +903,8 @@ async function holdConnection(origin) {
   const locks = globalThis.location && globalThis.navigator?.locks;
   if (!locks) return () => {};
   for (let place = 0; place < MAX_HELD_CONNECTIONS; place++) {
-    const release = await new Promise(resolve => {
-      const hold = lock => lock ? new Promise(giveBack => resolve(giveBack)) : resolve(null);
+    const release = await new Promise((resolve) => {
+      const hold = (lock) => (lock ? new Promise((giveBack) => resolve(giveBack)) : resolve(null));
       locks.request(`tallystick stream ${place} ${origin}`, { ifAvailable: true }, hold).catch(() => resolve(null));
     });
     if (release) return release;
@@ -743,7 +913,9 @@ async function holdConnection(origin) {
 }
 
 function search(parameters) {
-  const pairs = Object.entries(parameters).flatMap(([name, values]) => [values ?? []].flat().map(value => [name, value]));
+  const pairs = Object.entries(parameters).flatMap(([name, values]) =>
+    [values ?? []].flat().map((value) => [name, value]),
+  );
   return `?${new URLSearchParams(pairs)}`;
 }
 
@@ -753,9 +925,18 @@ function search(parameters) {
  * `key`, or `keys` and `account`, to sign in and to make calls. `now`, a clock in Unix milliseconds.
  * `checkpoint` and `acceptRecoveries`, as verifyProof takes them, for all proofs of this client.
  */
-export async function connect(url, {
-  chainId, key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now, checkpoint, acceptRecoveries = [],
-} = {}) {
+export async function connect(
+  url,
+  {
+    chainId,
+    key,
+    keys = key ? [key] : [],
+    account = keys[0]?.account,
+    now = Date.now,
+    checkpoint,
+    acceptRecoveries = [],
+  } = {},
+) {
   requireCrypto();
   const { origin, pathname } = new URL(url, globalThis.location?.href);
   const base = origin + pathname.replace(/\/+$/, '');
@@ -763,7 +944,11 @@ export async function connect(url, {
   client.chainId = chainId ?? (await client.health()).chainId;
   const [genesis] = await Promise.all([client.get('/v1/genesis'), client.refresh()]);
   client.genesis = await readGenesis(fromHex(genesis.encoded));
-  check(client.genesis.chainId === client.chainId, `the gateway serves the ledger ${client.genesis.chainId}`, 'WRONG_CHAIN');
+  check(
+    client.genesis.chainId === client.chainId,
+    `the gateway serves the ledger ${client.genesis.chainId}`,
+    'WRONG_CHAIN',
+  );
   client.trust = { checkpoint, acceptRecoveries };
   trustAnchor(client.genesis, checkpoint);
   return client;
@@ -780,7 +965,8 @@ class Client {
   constructor() {
     bindMethods(this, Client.prototype);
     Object.defineProperty(this, 'contracts', { get: () => this.#contracts }); // so that a frozen client can refresh
-    for (const name of ['genesis', 'trust']) { // not enumerable, as a deep freeze fails on their bytes
+    for (const name of ['genesis', 'trust']) {
+      // not enumerable, as a deep freeze fails on their bytes
       Object.defineProperty(this, name, { writable: true, configurable: true });
     }
   }
@@ -789,14 +975,26 @@ class Client {
   async token() {
     if (this.#statement.until - this.now() < 120_000) {
       const until = this.now() + 300_000;
-      const signatures = await signAll(this.keys, tag('read1'), this.chainId, sized(2, utf8(this.origin)), this.account, uint(8, until));
-      this.#statement = { until, token: [this.account, until, ...signatures.flatMap(one => one.split(':').slice(1))].join('.') };
+      const signatures = await signAll(
+        this.keys,
+        tag('read1'),
+        this.chainId,
+        sized(2, utf8(this.origin)),
+        this.account,
+        uint(8, until),
+      );
+      this.#statement = {
+        until,
+        token: [this.account, until, ...signatures.flatMap((one) => one.split(':').slice(1))].join('.'),
+      };
     }
     return this.#statement.token;
   }
 
   #reach(promise) {
-    return promise.catch(cause => { throw new LedgerError('UNREACHABLE', `${this.url} does not answer`, { cause }); });
+    return promise.catch((cause) => {
+      throw new LedgerError('UNREACHABLE', `${this.url} does not answer`, { cause });
+    });
   }
 
   /** A redirect is not followed: it would turn a POST into a GET, and the statement is for this origin. */
@@ -820,7 +1018,7 @@ class Client {
 
   /** The same, repeated while the node is behind: it catches up, or the load balancer picks another. */
   async #fetch(path, json) {
-    const body = json && JSON.stringify(json, (_, value) => typeof value === 'bigint' ? String(value) : value);
+    const body = json && JSON.stringify(json, (_, value) => (typeof value === 'bigint' ? String(value) : value));
     for (const end = Date.now() + BEHIND_PATIENCE; ; await pause(200)) {
       try {
         return await this.#fetchOnce(path, body, AbortSignal.timeout(45_000));
@@ -839,15 +1037,23 @@ class Client {
     return error;
   }
 
-  #saw(height) { this.#height = Math.max(this.#height, Number(height) || 0); }
+  #saw(height) {
+    this.#height = Math.max(this.#height, Number(height) || 0);
+  }
 
-  async #post(path, json) { return this.#reach((await this.#fetch(path, json)).json()); }
+  async #post(path, json) {
+    return this.#reach((await this.#fetch(path, json)).json());
+  }
 
   /** The gateway's JSON for a path, such as `/v1/blocks`. */
-  get(path, parameters) { return this.#post(parameters ? path + search(parameters) : path); }
+  get(path, parameters) {
+    return this.#post(parameters ? path + search(parameters) : path);
+  }
 
   /** The answer of the host's WebApplication to an operation. */
-  app(operation, fields = {}) { return this.#post(`/app/${operation}`, fields); }
+  app(operation, fields = {}) {
+    return this.#post(`/app/${operation}`, fields);
+  }
 
   /** The node's health and the id of its ledger. Needs no key. */
   async health() {
@@ -859,17 +1065,23 @@ class Client {
   }
 
   /** Reads `contracts` again: the schemas as the gateway shows them, by name. Needed for the calls of a new version. */
-  async refresh() { this.#contracts = new Map((await this.get('/v1/contracts')).contracts.map(one => [one.contract, one])); }
+  async refresh() {
+    this.#contracts = new Map((await this.get('/v1/contracts')).contracts.map((one) => [one.contract, one]));
+  }
 
   /** A schema that is safe to sign with: built in, part of the genesis, or proven. Labels of built-in ones are the gateway's. */
   async schema(name) {
     if (!this.contracts.has(name)) await this.refresh();
     const shown = this.contracts.get(name);
-    check(shown, `there is no contract ${name}; there are ${[...this.contracts.keys()].join(', ')}`, 'UNKNOWN_CONTRACT');
+    check(
+      shown,
+      `there is no contract ${name}; there are ${[...this.contracts.keys()].join(', ')}`,
+      'UNKNOWN_CONTRACT',
+    );
     if (this.#trusted.get(name)?.version !== (shown.version ?? 0)) {
-      const first = this.genesis.contracts.find(one => one.name === name && one.version === shown.version)?.schema;
-      const builtIn = !first && BUILT_IN.get(name) === await sha256(utf8(JSON.stringify({ ...shown, labels: {} })));
-      this.#trusted.set(name, builtIn ? shown : JSON.parse(first || await this.#provenSchema(name)));
+      const first = this.genesis.contracts.find((one) => one.name === name && one.version === shown.version)?.schema;
+      const builtIn = !first && BUILT_IN.get(name) === (await sha256(utf8(JSON.stringify({ ...shown, labels: {} }))));
+      this.#trusted.set(name, builtIn ? shown : JSON.parse(first || (await this.#provenSchema(name))));
     }
     return this.#trusted.get(name);
   }
@@ -894,7 +1106,16 @@ class Client {
       const left = Math.min(Date.parse(validUntil) - this.now(), 600_000); // else a gateway could keep the call for later
       check(left > 0, "this clock is ahead of the gateway's", 'EXPIRED');
       const until = this.now() + Math.round(left * (1 - Math.random() / 4)); // else it could make this call equal an earlier one
-      const body = { chainId: this.chainId, sender: this.account, lane, sequence, validUntil: until, contract, call, resourceLimit };
+      const body = {
+        chainId: this.chainId,
+        sender: this.account,
+        lane,
+        sequence,
+        validUntil: until,
+        contract,
+        call,
+        resourceLimit,
+      };
       return await this.#submit(await signTransaction(body, this.keys), true);
     } finally {
       this.#lanes.delete(own);
@@ -905,7 +1126,9 @@ class Client {
    * Sends the same signed transaction until it is final, for 150 seconds; gives and throws as call(). INDETERMINATE has the
    * `transaction`, which may be or become final: submit it again rather than sign another.
    */
-  submit(transaction) { return this.#submit(transaction, false); }
+  submit(transaction) {
+    return this.#submit(transaction, false);
+  }
 
   async #submit(transaction, unsent) {
     const { id, body, signatures } = transaction;
@@ -918,12 +1141,16 @@ class Client {
         if (receipt) throw new LedgerError(receipt.revert?.name ?? status, detail, { revert: receipt.revert, id });
       } catch (error) {
         cause = error;
-        if (error.id || first && !isPassing(error)) throw error;
+        if (error.id || (first && !isPassing(error))) throw error;
         if (!isPassing(error)) break; // an earlier attempt may have reached other nodes
       }
       await pause(1_000);
     }
-    throw new LedgerError('INDETERMINATE', `it is not known whether transaction ${id} is final: ${cause?.message ?? 'it is pending'}`, { id, transaction, cause });
+    throw new LedgerError(
+      'INDETERMINATE',
+      `it is not known whether transaction ${id} is final: ${cause?.message ?? 'it is pending'}`,
+      { id, transaction, cause },
+    );
   }
 
   /** The gateway's answer to a query; undefined for an absent value. */
@@ -932,7 +1159,9 @@ class Client {
   }
 
   /** `{rows, height, position, next}` of a table or event. Options: `where`, `order`, `after`, `limit`. */
-  list(contract, name, options) { return this.get(`/v1/contracts/${contract}/rows/${name}`, options); }
+  list(contract, name, options) {
+    return this.get(`/v1/contracts/${contract}/rows/${name}`, options);
+  }
 
   /**
    * Yields the messages of a stream, each once, and reconnects by itself. Where it cannot keep a connection, it polls.
@@ -990,11 +1219,12 @@ class Client {
   async *#messages(path, signal, firstMillis) {
     const link = new AbortController();
     const abort = () => link.abort();
-    const within = (millis, promise) => new Promise((resolve, reject) => {
-      const silence = () => reject(new LedgerError('UNREACHABLE', `${this.url} has sent nothing`, { silent: true }));
-      const timer = setTimeout(silence, millis);
-      promise.then(resolve, reject).finally(() => clearTimeout(timer));
-    });
+    const within = (millis, promise) =>
+      new Promise((resolve, reject) => {
+        const silence = () => reject(new LedgerError('UNREACHABLE', `${this.url} has sent nothing`, { silent: true }));
+        const timer = setTimeout(silence, millis);
+        promise.then(resolve, reject).finally(() => clearTimeout(timer));
+      });
     if (signal?.aborted) return;
     signal?.addEventListener('abort', abort);
     try {
@@ -1003,14 +1233,15 @@ class Client {
       const reader = response.body.getReader();
       const decoder = new TextDecoder();
       let rest = '';
-      for (let millis = firstMillis; ; millis = 15_000) { // three heartbeats
+      for (let millis = firstMillis; ; millis = 15_000) {
+        // three heartbeats
         const { done, value } = await within(millis, this.#reach(reader.read()));
         if (done) return;
         const messages = (rest + decoder.decode(value, { stream: true })).split('\n\n');
         rest = messages.pop();
         for (const message of messages) {
           if (signal?.aborted) return;
-          yield Object.fromEntries(message.split('\n').map(line => line.split(/: (.*)/s)));
+          yield Object.fromEntries(message.split('\n').map((line) => line.split(/: (.*)/s)));
         }
       }
     } finally {
@@ -1020,7 +1251,9 @@ class Client {
   }
 
   /** The bytes for a path, such as a proof file or a piece of an attachment. */
-  async bytes(path) { return new Uint8Array(await this.#reach((await this.#fetch(path)).arrayBuffer())); }
+  async bytes(path) {
+    return new Uint8Array(await this.#reach((await this.#fetch(path)).arrayBuffer()));
+  }
 
   async #prove(path) {
     const { epoch } = trustAnchor(this.genesis, this.trust.checkpoint).config;
@@ -1030,7 +1263,7 @@ class Client {
 
   async #proveValue(path, space, key) {
     const proof = await this.#prove(path);
-    const held = proof.values.find(one => one.space === space && one.key === key);
+    const held = proof.values.find((one) => one.space === space && one.key === key);
     proven(held, 'the proof is of another key');
     return { ...proof, value: held.value };
   }
@@ -1045,10 +1278,10 @@ class Client {
   /** Checks that a transaction is final; adds its `status`, `sender`, `call`, `events` and `revert`, all read from the proof. */
   async proveTransaction(id) {
     const proof = await this.#prove(`transactions/${id}`);
-    const [transaction, receipt] = [proof.transactions, proof.receipts].map(all => all.find(one => one.id === id));
+    const [transaction, receipt] = [proof.transactions, proof.receipts].map((all) => all.find((one) => one.id === id));
     proven(transaction && receipt, 'the proof is of another transaction');
     const record = async ({ contract, name, data }) => {
-      const schema = this.contracts.has(contract) && await this.schema(contract);
+      const schema = this.contracts.has(contract) && (await this.schema(contract));
       try {
         return name ? { contract, name, value: decode(schema, { type: name }, data) } : decodeCall(schema, data);
       } catch {
@@ -1056,9 +1289,13 @@ class Client {
       }
     };
     return {
-      ...proof, id, status: receipt.status, sender: transaction.sender,
+      ...proof,
+      id,
+      status: receipt.status,
+      sender: transaction.sender,
       call: await record({ contract: transaction.contract, name: '', data: transaction.call }),
-      events: await Promise.all(receipt.events.map(record)), revert: receipt.revert && await record(receipt.revert),
+      events: await Promise.all(receipt.events.map(record)),
+      revert: receipt.revert && (await record(receipt.revert)),
     };
   }
 
@@ -1066,8 +1303,8 @@ class Client {
   async proveRow(contract, table, key) {
     const wanted = snapshot(key, 'key');
     const schema = await this.schema(contract);
-    const index = schema.tables.findIndex(one => one.name === table);
-    check(index >= 0, `${contract} has the tables ${schema.tables.map(one => one.name).join(', ')}`);
+    const index = schema.tables.findIndex((one) => one.name === table);
+    check(index >= 0, `${contract} has the tables ${schema.tables.map((one) => one.name).join(', ')}`);
     const stateKey = toHex(join(index + 1, encode(schema, schema.tables[index].key, wanted, 'key')));
     const proof = await this.#proveValue(`state/${contract}/${stateKey}`, contract, stateKey);
     return { ...proof, value: proof.value && decode(schema, schema.tables[index].value, proof.value) };

@@ -1,7 +1,19 @@
 // What this browser trusts when it checks proofs: the genesis or a checkpoint, and the recoveries that its user accepted.
 import { LedgerError, readCheckpoint, toHex } from './tallystick.js';
 import {
-  acceptedRecoveries, action, card, checkpointKey, el, facts, lines, number, output, quotedNames, session, storedTrust, t,
+  acceptedRecoveries,
+  action,
+  card,
+  checkpointKey,
+  el,
+  facts,
+  lines,
+  number,
+  output,
+  quotedNames,
+  session,
+  storedTrust,
+  t,
 } from './parts.js';
 
 /** Connects again, so that nothing which was proven under the earlier trust is used any more. */
@@ -24,8 +36,12 @@ async function read(bytes) {
 }
 
 function members({ epoch, validators, governors }) {
-  const names = all => all.length > 0 ? quotedNames(all.map(({ name }) => name).sort()) : null;
-  return [[t('epoch'), number(epoch)], [t('validators'), names(validators)], [t('governors'), names(governors)]];
+  const names = (all) => (all.length > 0 ? quotedNames(all.map(({ name }) => name).sort()) : null);
+  return [
+    [t('epoch'), number(epoch)],
+    [t('validators'), names(validators)],
+    [t('governors'), names(governors)],
+  ];
 }
 
 async function anchorCard() {
@@ -34,12 +50,22 @@ async function anchorCard() {
   if (!checkpoint) return card(t('fromGenesis'), el('p', t('genesisHint')), facts(...members(genesis.config)));
   const { id, height, config } = await read(checkpoint);
   const result = output();
-  const forget = action('forgetCheckpoint', result, async () => {
-    localStorage.removeItem(checkpointKey(chainId));
-    reconnect();
-  }, false);
-  return card(t('fromCheckpoint'), el('p', t('checkpointHint')),
-    facts([t('id'), el('code', id)], [t('block'), number(height)], ...members(config)), el('p', forget), result);
+  const forget = action(
+    'forgetCheckpoint',
+    result,
+    async () => {
+      localStorage.removeItem(checkpointKey(chainId));
+      reconnect();
+    },
+    false,
+  );
+  return card(
+    t('fromCheckpoint'),
+    el('p', t('checkpointHint')),
+    facts([t('id'), el('code', id)], [t('block'), number(height)], ...members(config)),
+    el('p', forget),
+    result,
+  );
 }
 
 /** Asks for the id as well: a file that came with a forged proof must not be enough. */
@@ -55,18 +81,29 @@ function checkpointForm() {
     localStorage[checkpointKey(session.client.chainId)] = toHex(bytes);
     reconnect();
   });
-  return card(t('newCheckpoint'), el('p', t('askCheckpoint')),
-    el('form', el('label', t('checkpointFile'), file), el('label', t('checkpointId'), id), use), result);
+  return card(
+    t('newCheckpoint'),
+    el('p', t('askCheckpoint')),
+    el('form', el('label', t('checkpointFile'), file), el('label', t('checkpointId'), id), use),
+    result,
+  );
 }
 
 function recoveriesCard() {
   const ids = acceptedRecoveries();
   const result = output();
-  const forget = action('forgetRecoveries', result, async () => {
-    localStorage.removeItem('recoveries');
-    reconnect();
-  }, false);
-  return ids.length > 0 && card(t('acceptedRecoveries'), lines(ids.map(id => el('code', id))), el('p', forget), result);
+  const forget = action(
+    'forgetRecoveries',
+    result,
+    async () => {
+      localStorage.removeItem('recoveries');
+      reconnect();
+    },
+    false,
+  );
+  return (
+    ids.length > 0 && card(t('acceptedRecoveries'), lines(ids.map((id) => el('code', id))), el('p', forget), result)
+  );
 }
 
 /**

@@ -1,5 +1,5 @@
 // A service worker: without connection, the till's page opens from the copies that outbox.js has made.
-addEventListener('fetch', event => {
+addEventListener('fetch', (event) => {
   if (event.request.method === 'GET') event.respondWith(answer(event.request));
 });
 
@@ -7,5 +7,5 @@ addEventListener('fetch', event => {
 async function answer(request) {
   const response = await fetch(request).catch(() => Response.error());
   const away = response.type === 'error' || response.status >= 502;
-  return (away && await caches.match(request)) || response;
+  return (away && (await caches.match(request))) || response;
 }
