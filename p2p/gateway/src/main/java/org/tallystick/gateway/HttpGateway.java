@@ -16,6 +16,11 @@ import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
+import org.tallystick.gateway.internal.Addresses;
+import org.tallystick.gateway.internal.GatewayCertificate;
+import org.tallystick.gateway.internal.GatewayServer;
+import org.tallystick.gateway.internal.GatewaySettings;
+import org.tallystick.gateway.internal.TrustedProxies;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.SystemRuntime;
@@ -164,7 +169,7 @@ public final class HttpGateway implements LedgerService {
         if (server == null) {
             throw new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service");
         }
-        return server.addresses.first();
+        return server.uri();
     }
 
     @Override
@@ -199,7 +204,7 @@ public final class HttpGateway implements LedgerService {
      */
     @Override
     public List<String> warnings() {
-        List<String> all = new ArrayList<>(server == null ? List.of() : server.places.warnings());
+        List<String> all = new ArrayList<>(server == null ? List.of() : server.warnings());
         certificate.ifPresent(used -> all.addAll(used.warnings()));
         if (server != null && server.hasStopped()) {
             all.add("The gateway has stopped, and answers no client. The log says why; restart the node.");
@@ -210,7 +215,7 @@ public final class HttpGateway implements LedgerService {
     /** The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/run/monitor.md} names them. */
     @Override
     public List<Metrics.Series> metrics() {
-        List<Metrics.Series> all = new ArrayList<>(server == null ? List.of() : server.places.metrics());
+        List<Metrics.Series> all = new ArrayList<>(server == null ? List.of() : server.metrics());
         certificate.ifPresent(used -> all.addAll(used.metrics()));
         return all;
     }
@@ -223,15 +228,4 @@ public final class HttpGateway implements LedgerService {
             server.close();
         }
     }
-
-    record GatewaySettings(
-            InetSocketAddress local,
-            Optional<Supplier<SSLContext>> tls,
-            List<URI> addresses,
-            Set<String> origins,
-            TrustedProxies proxies,
-            Set<AccountId> readers,
-            Set<String> publicScopes,
-            GatewayLimits limits,
-            Optional<WebApplication> application) {}
 }

@@ -3,18 +3,14 @@ package org.tallystick.gateway;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Signer;
-import org.tallystick.crypto.SigningDomain;
+import org.tallystick.gateway.internal.Addresses;
+import org.tallystick.gateway.internal.StatementCodec;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
 /**
@@ -36,8 +32,8 @@ public record ReaderStatement(AccountId account, Instant until, List<Transaction
 
     /** Signs a statement for the gateway at an address such as {@code https://ledger.example.org}. */
     public static ReaderStatement sign(Hash chainId, URI gateway, AccountId account, Instant until, Signer... signers) {
-        byte[] message = new ReaderStatement(account, until, List.of())
-                .message(chainId, Addresses.origin(Addresses.normalize(gateway)));
+        byte[] message =
+                StatementCodec.message(chainId, Addresses.origin(Addresses.normalize(gateway)), account, until);
         return new ReaderStatement(
                 account,
                 until,
@@ -53,30 +49,6 @@ public record ReaderStatement(AccountId account, Instant until, List<Transaction
                         .map(one -> "." + one.key().encoded().toHex() + "."
                                 + one.signature().toHex())
                         .collect(Collectors.joining());
-    }
-
-    static Optional<ReaderStatement> parse(String header) {
-        if (!header.matches("(?i:Bearer) [0-9a-f]{64}\\.[0-9]{1,15}(\\.[0-9a-f]{64}\\.[0-9a-f]{128}){1,16}")) {
-            return Optional.empty();
-        }
-        String[] parts = header.split("[ .]");
-        List<TransactionSignature> signatures = new ArrayList<>();
-        for (int i = 3; i < parts.length; i += 2) {
-            signatures.add(
-                    new TransactionSignature(PublicKey.parse("ed25519:" + parts[i]), Bytes.fromHex(parts[i + 1])));
-        }
-        return Optional.of(new ReaderStatement(
-                AccountId.fromHex(parts[1]), Instant.ofEpochMilli(Long.parseLong(parts[2])), signatures));
-    }
-
-    byte[] message(Hash chainId, String origin) {
-        return SigningDomain.READER.message(
-                chainId,
-                new CanonicalWriter(128)
-                        .text(origin)
-                        .hash(account.hash())
-                        .u64(until.toEpochMilli())
-                        .toArray());
     }
 
     /** Without the signatures. */
