@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryUsage;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -62,29 +59,6 @@ class OpenCloseIT {
         }
     }
 
-    /** Resident kilobytes after a collection, once the JVM has given back what it does not need: it does so in the background. */
-    static long residentKb() {
-        System.gc();
-        AtomicLong least = new AtomicLong(Long.MAX_VALUE);
-        await().pollInterval(Duration.ofMillis(200)).until(() -> {
-            long now = residentKbNow();
-            return least.getAndUpdate(before -> Math.min(before, now)) <= now;
-        });
-        return least.get();
-    }
-
-    /** Without the free part of the heap, whose size the JVM chooses. */
-    private static long residentKbNow() throws IOException {
-        MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
-        try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
-            return lines.filter(line -> line.startsWith("RssAnon:"))
-                            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                            .findFirst()
-                            .orElse(0)
-                    - (heap.getCommitted() - heap.getUsed()) / 1024;
-        }
-    }
-
     @Test
     @EnabledOnOs(OS.LINUX)
     void openingAndClosingLeavesNothing() throws Exception {
@@ -105,11 +79,11 @@ class OpenCloseIT {
             assertThat(threads()).isEmpty();
             if (round == WARM_UP) {
                 filesBefore = openFiles();
-                memoryBefore = residentKb();
+                memoryBefore = ProcessMemory.keptKb();
             }
         }
         assertThat(openFiles()).isLessThanOrEqualTo(filesBefore + 2);
-        assertThat(residentKb() - memoryBefore)
+        assertThat(ProcessMemory.keptKb() - memoryBefore)
                 .as("native and heap memory kept by %d more rounds, in KiB", ROUNDS - WARM_UP)
                 .isLessThan(48 << 10);
     }

@@ -84,13 +84,13 @@ class RedeploymentIT {
         for (int round = 0; round < ROUNDS; round++) {
             loaders.add(deploy(directory));
             if (round == WARM_UP) {
-                memoryBefore[0] = OpenCloseIT.residentKb();
+                memoryBefore[0] = ProcessMemory.keptKb();
             }
         }
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> {
-                    long memory = OpenCloseIT.residentKb(); // after a collection
+                    long memory = ProcessMemory.keptKb(); // after a collection
                     assertThat(loaders.stream().filter(loader -> loader.get() != null))
                             .as("class loaders")
                             .hasSizeLessThanOrEqualTo(KEPT_BY_JDK);
