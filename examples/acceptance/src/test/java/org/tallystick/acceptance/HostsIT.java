@@ -110,12 +110,11 @@ class HostsIT {
 
     @ParameterizedTest
     @CsvSource({"3.5.16, 17", "4.2.0, 25", "3.5.16, 25", "4.2.0, 17"})
-    void theServiceOfTheReadmeWorks(String boot, String java) throws Exception {
+    void theServiceOfTheGuideWorks(String boot, String java) throws Exception {
         jdk = Objects.requireNonNullElseGet(
                 System.getenv("JAVA_" + java + "_HOME"),
                 () -> new File("/usr/lib/jvm")
                         .listFiles(home -> home.getName().contains("-" + java + "-"))[0].toString());
-        copyFilesOf("README.md");
         copyFilesOf("ledger-core/docs/run/spring.md");
         Files.writeString(
                 project.resolve("pom.xml"),

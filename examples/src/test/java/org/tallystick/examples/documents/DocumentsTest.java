@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,7 +58,8 @@ class DocumentsTest {
 
     private static final Pattern CODE =
             Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
-    private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+    private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(#[^)]*)?\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:#(\\w+))?`");
 
     @TempDir
@@ -85,7 +87,7 @@ class DocumentsTest {
     }
 
     @Test
-    void linksLeadToFiles() throws Exception {
+    void linksLeadToFilesAndHeadings() throws Exception {
         assumeThat(DOCUMENTS.resolve("reference/architecture.md")).exists();
         List<Path> documents = Stream.concat(
                         files(DOCUMENTS, ".md").stream(),
@@ -94,11 +96,32 @@ class DocumentsTest {
         for (Path document : documents) {
             Matcher link = LINK.matcher(Files.readString(document));
             while (link.find()) {
-                assertThat(document.resolveSibling(link.group(1)))
-                        .as("link in %s", document)
-                        .exists();
+                Path target = link.group(1).isEmpty() ? document : document.resolveSibling(link.group(1));
+                assertThat(target).as("link in %s", document).exists();
+                if (link.group(2) != null) {
+                    assertThat(anchorsOf(target))
+                            .as("%s in %s", link.group(), document)
+                            .contains(link.group(2));
+                }
             }
         }
+    }
+
+    /** The anchors that a renderer of Markdown makes of the headings, each with its {@code #}. */
+    private static List<String> anchorsOf(Path document) throws IOException {
+        return HEADING.matcher(Files.readString(document))
+                .results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                .map(words -> "#" + words.replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .toList();
+    }
+
+    @Test
+    void theReadmeIsShortAndBeginsWithTheTwoCommands() throws IOException {
+        List<String> lines = Files.readAllLines(ROOT.resolve("README.md"));
+        assertThat(lines).hasSizeLessThanOrEqualTo(130);
+        assertThat(String.join("\n", lines.subList(0, 20)))
+                .contains("sh examples/cluster.sh --keep", "mvn -B verify", "![");
     }
 
     @Test

@@ -1,2 +1,2 @@
-/** Engine messages on the wire: blocks in them as references to transactions that peers hold. */
+/** Hosts the consensus engine: hands it events on one thread, carries out its effects, and sends and receives its messages. */
 package org.tallystick.internal.engine;
