@@ -2,8 +2,9 @@
 # Starts a cluster of Tallystick nodes on this machine, puts a load on it and checks what came of it.
 # Builds the project first if it has changed. All flags: sh benchmarks/cluster.sh --help
 set -eu
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=benchmarks
-. "$(dirname "$0")/run.sh"
+. "$root/.mvn/launch.sh"
 fast=$target/fast
 main=org.tallystick.benchmarks.cluster.ClusterCommand
 

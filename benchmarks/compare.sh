@@ -6,8 +6,9 @@ set -eu
 before=$1
 after=$2
 shift 2
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=benchmarks
-. "$(dirname "$0")/run.sh"
+. "$root/.mvn/launch.sh"
 cd "$root"
 here=$PWD
 base=$here/benchmarks/target/compare

@@ -2,8 +2,9 @@
 # The consensus lab: sh benchmarks/lab.sh simulate|explore|compare|cluster --help
 # Builds first what has changed. LAB_JVM sets other flags for Java.
 set -eu
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=benchmarks
-. "$(dirname "$0")/run.sh"
+. "$root/.mvn/launch.sh"
 cd "$root"
 # One run is one thread, which is faster when what it makes anew stays in the processor's caches.
 case ${1:-}-$(uname) in

@@ -2,8 +2,9 @@
 # What a node bears: sh benchmarks/soak.sh kills|flips|disk|import|join --dir DIR, or erasure|attachments|hostile; --help tells more.
 # SOAK_JVM sets other flags for Java.
 set -eu
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=benchmarks
-. "$(dirname "$0")/run.sh"
+. "$root/.mvn/launch.sh"
 cd "$root"
 pages=
 [ "$(uname)" = Linux ] && pages=-XX:+UseTransparentHugePages # as the nodes of a cluster do

@@ -3,7 +3,8 @@
 # that does nothing: sh benchmarks/start.sh [--runs N] [--idle TIME] [--flags "..."] [--json FILE]
 # Builds first what has changed.
 set -eu
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=benchmarks
-. "$(dirname "$0")/run.sh"
+. "$root/.mvn/launch.sh"
 cd "$root"
 exec "$java" -Xmx128m -XX:+UseSerialGC -cp "$classpath" org.tallystick.benchmarks.start.StartCommand "$@"

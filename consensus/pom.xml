@@ -47,6 +47,14 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- The benchmarks use fixtures of these tests, so they are compiled and packed even with -Dmaven.test.skip. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <skip>false</skip>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- The engines as simulations know them, for the lab. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -57,6 +65,7 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <skip>false</skip>
               <archive>
                 <manifestEntries>
                   <Automatic-Module-Name>org.tallystick.consensus.simulations</Automatic-Module-Name>

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Founds a ledger of four organisations and uses it: sh examples/four-nodes.sh. FourNodes.java tells more.
 set -eu
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=examples
-. "$(dirname "$0")/../benchmarks/run.sh"
+. "$root/.mvn/launch.sh"
 exec "$java" --enable-native-access=ALL-UNNAMED -cp "$classpath" org.tallystick.examples.cluster.FourNodes "$@"

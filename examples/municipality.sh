@@ -3,7 +3,7 @@
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=examples/municipality
-. "$root/benchmarks/run.sh"
+. "$root/.mvn/launch.sh"
 pages=-XX:-UseLargePages
 [ "$(uname)" = Linux ] && pages=-XX:+UseTransparentHugePages
 exec "$java" -Xmn150m -Xmx2g -XX:+UseSerialGC "$pages" --enable-native-access=ALL-UNNAMED \
