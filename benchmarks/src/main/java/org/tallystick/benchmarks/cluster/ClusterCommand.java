@@ -1,10 +1,7 @@
 package org.tallystick.benchmarks.cluster;
 
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -13,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
-import org.tallystick.benchmarks.Spans;
 import org.tallystick.benchmarks.cluster.node.ClusterEngine;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
@@ -26,14 +23,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The command line of {@code cluster.sh}; {@code --help} explains it. */
+/** The command behind {@code examples/cluster.sh}; {@code --help} explains it. */
 @Command(
-        name = "cluster.sh",
-        mixinStandardHelpOptions = true,
+        name = "cluster",
         version = "Tallystick cluster 0.1.0-SNAPSHOT",
         sortOptions = false,
         description = {
-            "Starts a cluster of nodes on this machine, each in a process of its own, puts signed token transfers on it,"
+            "Runs a cluster of real nodes under load, and checks the result.",
+            "Starts each node in a process of its own on this machine, sends signed token transfers,"
                     + " and checks at the end that every node holds the same, that every"
                     + " acknowledged transfer is there exactly once, and that no money came or went.",
             ""
@@ -47,8 +44,6 @@ import picocli.CommandLine.Spec;
             "130:stopped with Ctrl-C"
         })
 public final class ClusterCommand implements Callable<Integer> {
-    private static final int CHECK_FAILED = 1;
-    private static final int CANNOT_RUN = 3;
     private static final int DEFAULT_CLIENTS = 50;
 
     @Spec
@@ -147,34 +142,14 @@ public final class ClusterCommand implements Callable<Integer> {
                             + " removed at the end unless --keep is given.")
     private Path data;
 
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Print the version and exit.")
+    @SuppressWarnings("UnusedVariable") // picocli acts on the option
+    private boolean version;
+
     private ClusterCommand() {}
-
-    /** Runs the command and exits with its code. */
-    public static void main(String[] words) {
-        System.exit(execute(writer(System.out), writer(System.err), words));
-    }
-
-    private static PrintWriter writer(PrintStream stream) {
-        return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
-    }
-
-    /** Runs the command and returns its exit code. */
-    static int execute(PrintWriter out, PrintWriter err, String... words) {
-        return new CommandLine(new ClusterCommand())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .registerConverter(Duration.class, ClusterCommand::duration)
-                .setOut(out)
-                .setErr(err)
-                .execute(words);
-    }
-
-    private static Duration duration(String text) {
-        try {
-            return Duration.ofNanos(Spans.parse(text));
-        } catch (IllegalArgumentException e) {
-            throw new CommandLine.TypeConversionException(e.getMessage());
-        }
-    }
 
     @Override
     public Integer call() throws IOException {
@@ -188,13 +163,13 @@ public final class ClusterCommand implements Callable<Integer> {
             code = run(options, directory.toAbsolutePath(), out, err);
         } catch (ClusterException | IOException e) {
             err.println(e.getMessage() == null ? e.toString() : e.getMessage());
-            code = CANNOT_RUN;
+            code = ExitStatus.CANNOT_RUN;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            code = CANNOT_RUN;
+            code = ExitStatus.CANNOT_RUN;
         }
         if (options.data().isEmpty() && !options.keep()) {
-            if (code == 0) {
+            if (code == ExitStatus.PASSED) {
                 TemporaryDirectory.delete(directory);
             } else {
                 err.println("The nodes' data and logs stay in " + directory);
@@ -245,7 +220,7 @@ public final class ClusterCommand implements Callable<Integer> {
             if (options.keep()) {
                 keep(setup, directory, out);
             }
-            return report.verdict().good() ? 0 : CHECK_FAILED;
+            return ExitStatus.of(report.verdict().good());
         } finally {
             removeHook(hook);
         }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -14,13 +15,25 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.Projection;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Kills a node and its PostgreSQL under load, then compares the database with the node's state and blocks. */
-final class ProjectionKills {
+@Command(
+        name = "kills",
+        description = {
+            "Checks that a projection survives kills of its node and its database.",
+            "Needs PostgreSQL's programs."
+        })
+final class ProjectionKills implements Callable<Integer> {
+    @Option(names = "--kills", paramLabel = "N", description = "Number of kills. Default: ${DEFAULT-VALUE}.")
+    private int kills = 30;
+
     private ProjectionKills() {}
 
     /** The node that is killed. It answers each byte of its input once the database has taken further blocks. */
@@ -43,7 +56,8 @@ final class ProjectionKills {
         System.exit(0);
     }
 
-    static boolean run(int kills) throws Exception {
+    @Override
+    public Integer call() throws Exception {
         try (TemporaryDirectory directory = new TemporaryDirectory();
                 Postgres postgres = new Postgres()) {
             ProcessBuilder command = new ProcessBuilder(
@@ -82,13 +96,13 @@ final class ProjectionKills {
             node.destroyForcibly().waitFor();
             Projection projection = SqlProjection.into(postgres.source());
             try (TransferNodes last = new TransferNodes(directory.path(), 1, projection)) {
-                awaitInStep(projection);
-                return compare(last.first, postgres.source(), kills);
+                awaitSynchronized(projection);
+                return ExitStatus.of(compare(last.first, postgres.source(), kills));
             }
         }
     }
 
-    static void awaitInStep(Projection projection) throws InterruptedException {
+    static void awaitSynchronized(Projection projection) throws InterruptedException {
         for (int i = 0; projection.lag().blocks() > 0; i++) {
             if (i == 6_000) {
                 throw new IllegalStateException(projection.lag().suggestion());

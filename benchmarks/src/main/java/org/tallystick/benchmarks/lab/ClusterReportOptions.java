@@ -7,50 +7,69 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Spans;
 import picocli.CommandLine.Option;
 
 /** The options that say what a report on clusters of processes covers, and how it is made. */
 final class ClusterReportOptions {
-    @Option(names = "--report", description = "run a sweep of open loops instead, and draw charts of it")
+    @Option(names = "--report", description = "Instead of one run, make a report. The options below apply to it.")
     private boolean report;
 
     @Option(
             names = "--quick",
-            description = "a report in some minutes: 4 nodes, 256 bytes, at 0.5, 1 and 2 of the peak, warm after 30 s")
+            description = "Take only some minutes: 4 nodes, 256 bytes, three loads, a warm-up of 30s.")
     private boolean quick;
 
-    @Option(names = "--out", description = "directory of a report; what has been measured in it is not run again")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Directory of the report. Clusters that it has already are not run again.")
     private Path out;
 
-    @Option(names = "--engines", split = ",", defaultValue = "bft,poa,pow", description = "of a report")
+    @Option(
+            names = "--engines",
+            paramLabel = "ENGINE",
+            split = ",",
+            defaultValue = "bft,poa,pow",
+            description = "The engines. Default: ${DEFAULT-VALUE}.")
     private List<String> engines;
 
-    @Option(names = "--nodes", split = ",", description = "of a report (default: 4,7)")
+    @Option(names = "--nodes", paramLabel = "N", split = ",", description = "Numbers of nodes. Default: 4,7.")
     private List<Integer> nodes;
 
-    @Option(names = "--payloads", split = ",", description = "bytes of call data, of a report (default: 0,256,1024)")
+    @Option(
+            names = "--payloads",
+            paramLabel = "BYTES",
+            split = ",",
+            description = "Sizes of call data. Default: 0,256,1024.")
     private List<Integer> payloads;
 
     @Option(
             names = "--loads",
+            paramLabel = "PART",
             split = ",",
-            description = "of a report, as parts of the peak (default: 0.25,0.5,0.75,0.9,1,1.25,1.5,2)")
+            description = "Loads, as parts of the peak. Default: 0.25,0.5,0.75,0.9,1,1.25,1.5,2.")
     private List<Double> loads;
 
     @Option(
             names = "--clients",
+            paramLabel = "N",
             defaultValue = "1000",
-            description = "of the closed loop that finds the peak (default: ${DEFAULT-VALUE})")
+            description = "Clients of the closed loop that finds the peak. Default: ${DEFAULT-VALUE}.")
     private int clients;
 
-    @Option(names = "--crypto", defaultValue = "auto", description = "as of the cluster (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--crypto",
+            paramLabel = "PROVIDER",
+            defaultValue = "auto",
+            description = "Provider of signatures: portable, native or auto. Default: ${DEFAULT-VALUE}.")
     private String crypto;
 
-    @Option(names = "--warmup", description = "of each cluster of a report, once (default: 40s)")
+    @Option(names = "--warmup", paramLabel = "TIME", description = "Warm-up of each cluster. Default: 40s.")
     private String warmup;
 
-    @Option(names = "--duration", description = "of each load of a report (default: 4s)")
+    @Option(names = "--duration", paramLabel = "TIME", description = "Time that is measured at each load. Default: 4s.")
     private String duration;
 
     boolean wanted() {
@@ -82,7 +101,7 @@ final class ClusterReportOptions {
         new ClusterPage(out, results, about(settings, there, all.size())).write();
         progress.println(there + " of " + all.size() + " clusters are in " + out.resolve("index.html"));
         boolean good = results.stream().allMatch(result -> Boolean.TRUE.equals(result.get("good")));
-        return failed > 0 ? 3 : good ? 0 : 1;
+        return failed > 0 ? ExitStatus.CANNOT_RUN : ExitStatus.of(good);
     }
 
     private static long millis(String span) {

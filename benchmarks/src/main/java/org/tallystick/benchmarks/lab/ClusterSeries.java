@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
  * @param payload bytes of call data
  */
 record ClusterSeries(String engine, int nodes, int payload) {
+    /** Runs a cluster, from the root of the checkout. */
+    static final List<String> COMMAND = List.of("sh", "benchmarks/bench.sh", "cluster");
+
     /**
      * What all series have in common.
      *
@@ -45,7 +48,7 @@ record ClusterSeries(String engine, int nodes, int payload) {
 
     /** The command that does it, without where its result goes. */
     List<String> command(Settings settings) {
-        List<String> command = new ArrayList<>(List.of("sh", "benchmarks/cluster.sh"));
+        List<String> command = new ArrayList<>(COMMAND);
         command.addAll(List.of("--engine", engine, "--nodes", "" + nodes, "--payload", "" + payload));
         command.addAll(List.of("--crypto", settings.crypto(), "--seed", "1"));
         command.addAll(List.of("--warmup", settings.warmupMillis() + "ms"));

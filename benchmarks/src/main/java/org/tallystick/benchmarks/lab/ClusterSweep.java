@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 
 /**
@@ -114,9 +115,9 @@ final class ClusterSweep {
         Path json = Files.createTempFile(out, "cluster", ".json");
         try {
             List<String> whole = new ArrayList<>(command);
-            whole.addAll(List.of("--json", json.toString()));
+            whole.addAll(List.of("--json", json.toAbsolutePath().toString()));
             int status = runner.run(whole, out.resolve("log.txt"));
-            if (status > 1 || Files.size(json) == 0) {
+            if (status > ExitStatus.FAILED || Files.size(json) == 0) {
                 return false;
             }
             Map<String, Object> figures = new LinkedHashMap<>();

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Spans;
 import picocli.CommandLine.Command;
@@ -22,53 +23,94 @@ import picocli.CommandLine.Option;
 /** A sweep over engines, sizes and faults. */
 @Command(
         name = "compare",
-        mixinStandardHelpOptions = true,
-        description = "Measures many runs and draws charts. Runs whose results are there already are not played again,"
-                + " so it goes on where it stopped; shards may run anywhere and are merged by --merge.")
+        sortOptions = false,
+        description = {
+            "Compares engines over many simulated runs, and draws charts.",
+            "A run whose result is in --out already is not played again. Shards can run on other"
+                    + " machines, and --merge collects them."
+        })
 final class CompareCommand implements Callable<Integer> {
-    @Option(names = "--engines", split = ",", defaultValue = "bft", description = "names (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--engines",
+            paramLabel = "ENGINE",
+            split = ",",
+            defaultValue = "bft",
+            description = "Any of bft, poa and pow. Default: ${DEFAULT-VALUE}.")
     private List<String> engines;
 
-    @Option(names = "--validators", split = ",", defaultValue = "4,7,16,31,64,100", description = "numbers")
+    @Option(
+            names = "--validators",
+            paramLabel = "N",
+            split = ",",
+            defaultValue = "4,7,16,31,64,100",
+            description = "Numbers of validators. Default: ${DEFAULT-VALUE}.")
     private List<Integer> validators;
 
-    @Option(names = "--network", defaultValue = "wan", description = "of all runs (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--network",
+            paramLabel = "NETWORK",
+            defaultValue = "wan",
+            description = "The network of all runs. Default: ${DEFAULT-VALUE}.")
     private String network;
 
     @Option(
             names = "--faults",
+            paramLabel = "FAULTS",
             defaultValue = "none/crash=1/loss=0.05",
-            description = "lists of faults, separated by slashes; none for a run without (default: ${DEFAULT-VALUE})")
+            description = "Lists of faults, separated by slashes; none stands for a run without faults."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String faults;
 
-    @Option(names = "--load", defaultValue = "clients=16,pause=50ms", description = "of all runs")
+    @Option(
+            names = "--load",
+            paramLabel = "LOAD",
+            defaultValue = "clients=16,pause=50ms",
+            description = "The load of all runs. Default: ${DEFAULT-VALUE}.")
     private String load;
 
-    @Option(names = "--seeds", defaultValue = "1", description = "runs of each kind (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Runs of each kind. Default: ${DEFAULT-VALUE}.")
     private int seeds;
 
-    @Option(names = "--seed", defaultValue = "1", description = "the first seed (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "The first seed. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
     @Option(
             names = "--for",
+            paramLabel = "TIME",
             defaultValue = "20s",
-            description = "how long clients are busy (default: ${DEFAULT-VALUE})")
+            description = "Time for which the clients send. Default: ${DEFAULT-VALUE}.")
     private String lasting;
 
-    @Option(names = "--out", required = true, description = "directory of the results")
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory of the results.")
     private Path out;
 
-    @Option(names = "--shard", defaultValue = "1/1", description = "play only this part, such as 2/5")
+    @Option(
+            names = "--shard",
+            paramLabel = "I/N",
+            defaultValue = "1/1",
+            description = "Play only this part of the runs, such as 2/5.")
     private String shard;
 
     @Option(
             names = "--merge",
+            paramLabel = "DIR",
             split = ",",
-            description = "directories of other shards, whose results are taken in first")
+            description = "Directories of other shards, whose results are copied first.")
     private List<Path> merge = new ArrayList<>();
 
-    @Option(names = "--threads", defaultValue = "0", description = "runs at once; default: one per processor")
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Runs at a time. Default: one for each processor.")
     private int threads;
 
     private final AtomicInteger done = new AtomicInteger();
@@ -104,7 +146,7 @@ final class CompareCommand implements Callable<Integer> {
         boolean good = results.stream()
                 .allMatch(result -> result.get("safety").equals("held")
                         && result.get("liveness").equals("held"));
-        return good ? 0 : 1;
+        return ExitStatus.of(good);
     }
 
     /** Looks at everything that could make no sense before the first run, which may be hours from the last. */

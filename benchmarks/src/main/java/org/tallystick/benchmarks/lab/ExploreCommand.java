@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimEngine;
@@ -18,40 +19,66 @@ import picocli.CommandLine.Option;
 /** Very many random runs. */
 @Command(
         name = "explore",
-        mixinStandardHelpOptions = true,
-        description = "Plays random scenarios under faults, on every processor. One that goes wrong is made as small as"
-                + " possible and printed as a command that plays it again; then the exit status is 1.")
+        sortOptions = false,
+        description = {
+            "Plays random scenarios under faults, on every processor.",
+            "A scenario that fails is shrunk, and printed as a command that replays it. The exit" + " status is then 1."
+        })
 final class ExploreCommand implements Callable<Integer> {
-    @Option(names = "--engine", description = "only this engine; default: all, in turn")
+    @Option(names = "--engine", paramLabel = "ENGINE", description = "One of bft, poa and pow. Default: all, in turn.")
     private String engine;
 
-    @Option(names = "--runs", defaultValue = "1000", description = "runs per engine (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Runs for each engine. Default: ${DEFAULT-VALUE}.")
     private long runs;
 
-    @Option(names = "--seed", defaultValue = "1", description = "first seed (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "Seed of the first run. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
-    @Option(names = "--threads", defaultValue = "0", description = "runs at once; default: one per processor")
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Runs at a time. Default: one for each processor.")
     private int threads;
 
-    @Option(names = "--core-minutes", defaultValue = "1000000", description = "stop after so much processor time")
+    @Option(
+            names = "--core-minutes",
+            paramLabel = "M",
+            defaultValue = "1000000",
+            description = "Stop an engine after M minutes of processor time.")
     private double coreMinutes;
 
-    @Option(names = "--findings", defaultValue = "3", description = "stop after so many (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--findings",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Stop an engine after N failed runs. Default: ${DEFAULT-VALUE}.")
     private int findings;
 
-    @Option(names = "--shrinking", defaultValue = "150", description = "smaller scenarios tried for each finding")
+    @Option(
+            names = "--shrinking",
+            paramLabel = "N",
+            defaultValue = "150",
+            description = "Smaller scenarios to try for each failed run. Default: ${DEFAULT-VALUE}.")
     private int shrinking;
 
     @Option(
             names = "--byzantine",
+            paramLabel = "f|f+1",
             defaultValue = "f",
-            description =
-                    "how many validators are faulty: f, at most as many as the engine bears; or f+1, one more, and"
-                            + " then forks are no failure if at least f + 1 culprits and nobody honest are named for each")
+            description = "Faulty validators: f, as many as the engine tolerates, or f+1. With f+1 a fork passes if"
+                    + " it convicts at least f + 1 validators and no honest one. Default: ${DEFAULT-VALUE}.")
     private String byzantine;
 
-    @Option(names = "--json", description = "also writes what came of it to this file")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the result to FILE.")
     private Path json;
 
     @Override
@@ -101,7 +128,7 @@ final class ExploreCommand implements Callable<Integer> {
                 Json.write(json, all); // after each engine, as the next one may take hours
             }
         }
-        return good ? 0 : 1;
+        return ExitStatus.of(good);
     }
 
     private static String strikes(Long strikes) {
@@ -119,10 +146,10 @@ final class ExploreCommand implements Callable<Integer> {
 
     private static String command(Finding finding, boolean beyond) {
         if (beyond) {
-            return "sh benchmarks/lab.sh explore --byzantine f+1 --runs 1 --engine "
+            return "sh benchmarks/bench.sh lab explore --byzantine f+1 --runs 1 --engine "
                     + finding.original().shape().engine() + " --seed " + finding.seed();
         }
-        return "sh benchmarks/lab.sh simulate --scenario '" + ScenarioText.of(finding.minimal()) + "'";
+        return "sh benchmarks/bench.sh lab simulate --scenario '" + ScenarioText.of(finding.minimal()) + "'";
     }
 
     private static String line(Explorer.Report report) {

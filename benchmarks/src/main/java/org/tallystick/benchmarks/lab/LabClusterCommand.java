@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,10 +17,12 @@ import picocli.CommandLine.Option;
 /** The settings of a simulated run, with real processes on this machine. */
 @Command(
         name = "cluster",
-        mixinStandardHelpOptions = true,
-        description = "Runs the same manifest with real nodes, each a process, on loopback. Its hash stands in both"
-                + " results. Of the faults only crash can be made real: nodes are killed and started again. With --report,"
-                + " a sweep over engines, numbers of nodes, payloads and loads, with charts.")
+        sortOptions = false,
+        description = {
+            "Repeats a simulated run with real processes on loopback.",
+            "Both results carry the hash of the settings. The only possible fault is crash. With"
+                    + " --report it measures all engines at several sizes and loads, and draws charts."
+        })
 final class LabClusterCommand implements Callable<Integer> {
     @Mixin
     private ManifestOptions options;
@@ -27,7 +30,7 @@ final class LabClusterCommand implements Callable<Integer> {
     @Mixin
     private ClusterReportOptions report;
 
-    @Option(names = "--json", description = "where the result of one run is written")
+    @Option(names = "--json", paramLabel = "FILE", description = "Write the result of one run to FILE.")
     private Path json;
 
     @Override
@@ -43,7 +46,7 @@ final class LabClusterCommand implements Callable<Integer> {
         Path report = Files.createTempFile("cluster", ".json");
         List<String> command = command(manifest, report);
         System.out.println(String.join(" ", command));
-        int status = new ProcessBuilder(command).inheritIO().start().waitFor();
+        int status = inCheckout(command).inheritIO().start().waitFor();
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("manifest", manifest.text());
         figures.put("manifest_hash", manifest.hash());
@@ -58,10 +61,14 @@ final class LabClusterCommand implements Callable<Integer> {
     }
 
     private static int run(List<String> command, Path log) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        ProcessBuilder builder = inCheckout(command).redirectErrorStream(true);
         return builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start()
                 .waitFor();
+    }
+
+    private static ProcessBuilder inCheckout(List<String> command) {
+        return new ProcessBuilder(command).directory(Checkout.root().toFile());
     }
 
     private static List<String> command(Manifest manifest, Path report) {
@@ -73,7 +80,7 @@ final class LabClusterCommand implements Callable<Integer> {
         if (!manifest.faults().isEmpty() && (!crash || manifest.faults().contains(","))) {
             throw new IllegalArgumentException("of the faults only crash can be made real, not " + manifest.faults());
         }
-        List<String> command = new ArrayList<>(List.of("sh", "benchmarks/cluster.sh"));
+        List<String> command = new ArrayList<>(ClusterSeries.COMMAND);
         command.addAll(List.of("--nodes", Integer.toString(manifest.validators())));
         if (!manifest.engine().equals("bft")) {
             command.addAll(List.of("--engine", manifest.engine()));

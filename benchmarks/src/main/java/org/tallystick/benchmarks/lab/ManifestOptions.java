@@ -5,40 +5,61 @@ import picocli.CommandLine.Option;
 
 /** The options that say what a measured run is. */
 final class ManifestOptions {
-    @Option(names = "--engine", defaultValue = "bft", description = "consensus engine (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            defaultValue = "bft",
+            description = "The consensus engine: bft, poa or pow. Default: ${DEFAULT-VALUE}.")
     private String engine;
 
-    @Option(names = "--validators", defaultValue = "4", description = "how many (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--validators",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "Number of validators. Default: ${DEFAULT-VALUE}.")
     private int validators;
 
     @Option(
             names = "--network",
+            paramLabel = "NETWORK",
             defaultValue = "lan",
-            description = "loopback, lan, wan, or uniform:LEAST+EXTRA in ns (default: ${DEFAULT-VALUE})")
+            description =
+                    "One of loopback, lan, wan, and uniform:MIN+EXTRA in nanoseconds." + " Default: ${DEFAULT-VALUE}.")
     private String network;
 
     @Option(
             names = "--faults",
+            paramLabel = "FAULTS",
             defaultValue = "",
-            description = "for instance loss=0.2,crash=1,slow-disk=50@10s-20s,twins=1,silent=1")
+            description = "A list such as loss=0.2,crash=1,slow-disk=50@10s-20s. Default: none.")
     private String faults;
 
     @Option(
             names = "--load",
+            paramLabel = "LOAD",
             defaultValue = "clients=32,pause=10ms",
-            description = "what clients do (default: ${DEFAULT-VALUE})")
+            description = "The number of clients, and their pause between calls. Default: ${DEFAULT-VALUE}.")
     private String load;
 
-    @Option(names = "--seed", defaultValue = "1", description = "of all chance (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "Seed of all randomness. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
     @Option(
             names = "--for",
+            paramLabel = "TIME",
             defaultValue = "60s",
-            description = "how long clients are busy (default: ${DEFAULT-VALUE})")
+            description = "Time for which the clients send. Default: ${DEFAULT-VALUE}.")
     private String lasting;
 
-    @Option(names = "--view-timeout", defaultValue = "0", description = "ms; default: one that suits the network")
+    @Option(
+            names = "--view-timeout",
+            paramLabel = "MILLIS",
+            defaultValue = "0",
+            description = "Timeout of a view. Default: one that suits the network.")
     private int viewTimeout;
 
     Manifest manifest() {

@@ -1,9 +1,13 @@
 package org.tallystick.benchmarks.lab;
 
+import static org.tallystick.benchmarks.Output.say;
+
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.Scenario;
@@ -14,56 +18,69 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** One run. */
+/** Plays one run: a measured one that the options describe, or an earlier one again. */
 @Command(
         name = "simulate",
-        mixinStandardHelpOptions = true,
-        description = "Plays one run in the simulator and measures it. Exits with 1 if a promise was broken.")
+        sortOptions = false,
+        description = {
+            "Plays one run in the simulator and measures it.",
+            "Exits with 1 if safety or liveness is violated."
+        })
 final class SimulateCommand implements Callable<Integer> {
     @Mixin
     private ManifestOptions options;
 
-    @Option(names = "--json", description = "also writes all figures to this file")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write all figures to FILE.")
     private Path json;
 
-    @Option(names = "--scenario", description = "plays exactly this one instead, as another command printed it")
+    @Option(
+            names = "--scenario",
+            paramLabel = "TEXT",
+            description = "Instead, replay a scenario that another command has printed.")
     private String scenario;
 
-    @Option(names = "--trace", description = "prints everything that happens; with --scenario")
+    @Option(
+            names = "--random",
+            description = "Instead, replay the scenario that explore derives from --engine and --seed.")
+    private boolean random;
+
+    @Option(names = "--trace", description = "Print every event. Goes with --scenario or --random.")
     private boolean trace;
 
     @Override
-    public Integer call() throws Exception {
+    public Integer call() throws IOException {
         if (scenario != null) {
             return replay(ScenarioText.parse(scenario));
         }
+        Manifest manifest = options.manifest();
+        if (random) {
+            return replay(Scenario.random(manifest.seed(), Engines.named(manifest.engine())));
+        }
         if (trace) {
-            throw new IllegalArgumentException("--trace goes with --scenario: \"simulate\" prints one for every run");
+            throw new IllegalArgumentException(
+                    "--trace goes with --scenario or --random; every run prints its scenario");
         }
-        LabMeasurement measurement = LabMeasurement.of(options.manifest());
-        Map<String, Object> figures = measurement.figures();
-        figures.forEach((name, value) -> System.out.printf("%-26s %s%n", name, value));
-        if (json != null) {
-            Json.write(json, figures);
-        }
-        return measurement.isGood() ? 0 : 1;
+        LabMeasurement measurement = LabMeasurement.of(manifest);
+        report(measurement.figures());
+        return ExitStatus.of(measurement.isGood());
     }
 
-    private int replay(Scenario wanted) throws Exception {
-        SimRun.Result result = SimRun.play(
-                wanted,
-                SimCrypto.MOCK,
-                new LedgerNodes(Engines.named(wanted.shape().engine())),
-                trace ? System.out::println : null);
+    private int replay(Scenario wanted) throws IOException {
+        LedgerNodes nodes = new LedgerNodes(Engines.named(wanted.shape().engine()));
+        SimRun.Result result = SimRun.play(wanted, SimCrypto.MOCK, nodes, trace ? System.out::println : null);
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("scenario", ScenarioText.of(wanted));
         figures.put("violations", result.violations());
         figures.put("height", result.height());
         figures.put("trace_hash", result.trace().toHex());
-        figures.forEach((name, value) -> System.out.printf("%-26s %s%n", name, value));
+        report(figures);
+        return ExitStatus.of(result.isGood());
+    }
+
+    private void report(Map<String, Object> figures) throws IOException {
+        figures.forEach((name, value) -> say("%-26s %s", name, value));
         if (json != null) {
             Json.write(json, figures);
         }
-        return result.isGood() ? 0 : 1;
     }
 }

@@ -1,5 +1,7 @@
 package org.tallystick.benchmarks.soak;
 
+import static org.tallystick.benchmarks.Output.say;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,9 +24,11 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "attachments",
-        description =
-                "How fast one thread stores and reads attachments: hashed, encrypted and synced, without network or log.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = {
+            "Measures how fast one thread stores and reads attachments.",
+            "They are hashed, encrypted and synced, without network or reading log."
+        })
 final class AttachmentSpeed implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
@@ -71,7 +75,7 @@ final class AttachmentSpeed implements Callable<Integer> {
         }
         double writes = count * 1e9 / (stored - began);
         double reads = count * 1e9 / (System.nanoTime() - stored);
-        Child.say(
+        say(
                 "%,10d bytes: %,.0f stored a second (%.0f MB/s, %.0f %% of a core), %,.0f read (%.0f MB/s)",
                 size, writes, writes * size / 1e6, busy, reads, reads * size / 1e6);
         files.erase(all);

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 
@@ -62,9 +61,5 @@ final class Child implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly();
-    }
-
-    static void say(String format, Object... values) {
-        System.out.printf(Locale.ROOT, format + "%n", values);
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.soak.Child.say;
+import static org.tallystick.benchmarks.Output.say;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -34,30 +34,53 @@ import picocli.CommandLine;
 /** Measures the disk use of a ledger against the bytes of its transactions. Signatures are random and not verified. */
 @CommandLine.Command(
         name = "disk",
-        description = "Use of the disk for transfers with random memos, after close.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = {
+            "Measures the disk space that transfers take.",
+            "Sends transfers with random memos to one node, closes it, and adds up its files."
+        })
 final class DiskUse implements Callable<Integer> {
     private static final int LANES = 500;
 
-    @CommandLine.Option(names = "--dir", required = true, description = "an empty directory for the node")
+    @CommandLine.Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "An empty directory for the node.")
     private Path directory;
 
-    @CommandLine.Option(names = "--transfers", defaultValue = "1000000")
+    @CommandLine.Option(
+            names = "--transfers",
+            paramLabel = "N",
+            defaultValue = "1000000",
+            description = "Transfers to send. Default: ${DEFAULT-VALUE}.")
     private int transfers;
 
-    @CommandLine.Option(names = "--accounts", defaultValue = "100000")
+    @CommandLine.Option(
+            names = "--accounts",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "Accounts that receive them. Default: ${DEFAULT-VALUE}.")
     private int accounts;
 
-    @CommandLine.Option(names = "--memo", defaultValue = "100", description = "random bytes in each call")
+    @CommandLine.Option(
+            names = "--memo",
+            paramLabel = "BYTES",
+            defaultValue = "100",
+            description = "Random bytes in each call. Default: ${DEFAULT-VALUE}.")
     private int memo;
 
     @CommandLine.Option(
             names = "--under-way",
+            paramLabel = "N",
             defaultValue = "250",
-            description = "at a time; fewer make smaller blocks")
+            description = "Calls in flight; fewer make smaller blocks. Default: ${DEFAULT-VALUE}.")
     private int underWay;
 
-    @CommandLine.Option(names = "--keep-blocks", description = "a retention; without it everything is kept")
+    @CommandLine.Option(
+            names = "--keep-blocks",
+            paramLabel = "N",
+            description = "Keep only the last N blocks. Default: all.")
     private Long keepBlocks;
 
     private final MockSigner signer = MockSigner.numbered(1);

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.LedgerStores;
+import org.tallystick.benchmarks.Output;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
@@ -28,13 +29,16 @@ import picocli.CommandLine;
 
 @CommandLine.Command(
         name = "erasure",
-        description =
-                "Erases half of many attachments while holders are killed, restored and replaced, then searches for what is left.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = {
+            "Erases attachments while holders fail, then searches for remnants.",
+            "Holders are killed, restored from backups and replaced. Half of the attachments must" + " stay readable."
+        })
 final class Erasures implements Callable<Integer> {
     @CommandLine.Option(
             names = "--orders",
-            description = "Orders of 100 attachments; as many stay. At least 10. Default: ${DEFAULT-VALUE}.")
+            paramLabel = "N",
+            description = "Erasure orders of 100 attachments each; at least 10. Default: ${DEFAULT-VALUE}.")
     private int orders = 100;
 
     private final long began = System.nanoTime();
@@ -85,7 +89,7 @@ final class Erasures implements Callable<Integer> {
     }
 
     private void say(String text) {
-        Child.say("%s (%d s)", text, (System.nanoTime() - began) / 1_000_000_000);
+        Output.say("%s (%d s)", text, (System.nanoTime() - began) / 1_000_000_000);
     }
 
     private void killAll() throws InterruptedException {

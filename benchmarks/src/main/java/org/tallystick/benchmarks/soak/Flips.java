@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.soak.Child.say;
+import static org.tallystick.benchmarks.Output.say;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -37,8 +37,8 @@ import picocli.CommandLine;
  */
 @CommandLine.Command(
         name = "flips",
-        description = "Flips single bits in a stopped node's files, and starts it again.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = "Flips single bits in a stopped node's files, and starts it again.")
 final class Flips implements Callable<Integer> {
     private static final int NODES = 4;
     private static final int DAMAGED = 3;
@@ -67,16 +67,32 @@ final class Flips implements Callable<Integer> {
         STUCK
     }
 
-    @CommandLine.Option(names = "--dir", required = true, description = "an empty directory")
+    @CommandLine.Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "An empty directory for the nodes.")
     private Path directory;
 
-    @CommandLine.Option(names = "--flips", defaultValue = "1000")
+    @CommandLine.Option(
+            names = "--flips",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Bits to flip, one for each start. Default: ${DEFAULT-VALUE}.")
     private int flips;
 
-    @CommandLine.Option(names = "--transfers", defaultValue = "20000", description = "how long the chain gets")
+    @CommandLine.Option(
+            names = "--transfers",
+            paramLabel = "N",
+            defaultValue = "20000",
+            description = "Transfers in the chain. Default: ${DEFAULT-VALUE}.")
     private int transfers;
 
-    @CommandLine.Option(names = "--seed", defaultValue = "1")
+    @CommandLine.Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "Seed that chooses the bits. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
     private final Members members = new Members(NODES, 0);

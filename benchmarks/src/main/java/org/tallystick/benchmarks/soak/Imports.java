@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.soak.Child.say;
+import static org.tallystick.benchmarks.Output.say;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,44 +37,63 @@ import picocli.CommandLine;
  */
 @CommandLine.Command(
         name = "import",
-        description = "Import of blocks of transfers, against the rate of their signatures alone.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = {
+            "Measures how fast a new node imports blocks.",
+            "Compares that with the rate at which the signatures alone can be verified."
+        })
 final class Imports implements Callable<Integer> {
     private static final int UNDER_WAY = 250;
     private static final double MIN_SHARE = 0.5;
     private static final long WINDOW_NANOS = 200_000_000;
 
-    @CommandLine.Option(names = "--dir", required = true, description = "for the chain, which is made the first time")
+    @CommandLine.Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "Holds the chain, which is made the first time.")
     private Path directory;
 
-    @CommandLine.Option(names = "--accounts", defaultValue = "100000")
+    @CommandLine.Option(
+            names = "--accounts",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "Accounts that sign transfers. Default: ${DEFAULT-VALUE}.")
     private int accounts;
 
-    @CommandLine.Option(names = "--transfers", defaultValue = "100000")
+    @CommandLine.Option(
+            names = "--transfers",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "Transfers in the chain. Default: ${DEFAULT-VALUE}.")
     private int transfers;
 
     @CommandLine.Option(
             names = "--rounds",
+            paramLabel = "N",
             defaultValue = "4",
-            description = "imports of the whole chain, of which the last counts: ${DEFAULT-VALUE}")
+            description = "Imports of the whole chain; the last one counts. Default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @CommandLine.Option(
             names = "--crypto",
+            paramLabel = "PROVIDER",
             defaultValue = "AUTO",
-            description = "who checks signatures for the node that imports: ${COMPLETION-CANDIDATES}")
+            description = "Verifies signatures on the importing node: ${COMPLETION-CANDIDATES}."
+                    + " Default: ${DEFAULT-VALUE}.")
     private SignatureProvider crypto;
 
     @CommandLine.Option(
             names = "--write-buffer-mib",
+            paramLabel = "MIB",
             defaultValue = "16",
-            description = "RocksDB's, of the node that imports: ${DEFAULT-VALUE}")
+            description = "RocksDB's write buffers on the importing node. Default: ${DEFAULT-VALUE}.")
     private int writeBufferMib;
 
-    @CommandLine.Option(names = "--no-limits", description = "imports only, and does not check the signatures alone")
+    @CommandLine.Option(names = "--no-limits", description = "Only import, and do not measure the signatures alone.")
     private boolean noLimits;
 
-    @CommandLine.Option(names = "--archive", description = "the node that imports keeps old state, too")
+    @CommandLine.Option(names = "--archive", description = "Let the importing node keep historical state.")
     private boolean archive;
 
     private final Members members = new Members(1, 1);

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.soak.Child.say;
+import static org.tallystick.benchmarks.Output.say;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,8 +25,11 @@ import picocli.CommandLine;
  */
 @CommandLine.Command(
         name = "join",
-        description = "A fresh node joins by snapshot while its peers are under load, or block by block.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = {
+            "Measures how a new node joins a running ledger.",
+            "The node fetches a snapshot while its peers are under load, or it fetches all blocks."
+        })
 final class Joins implements Callable<Integer> {
     private static final int VALIDATORS = 4;
     private static final int ACCOUNTS_OF_LOAD = 32; // so that no account runs out of lanes
@@ -34,18 +37,31 @@ final class Joins implements Callable<Integer> {
     private static final int MAX_SECONDS = 60;
     private static final long MAX_MEBIBYTES = 400;
 
-    @CommandLine.Option(names = "--dir", required = true, description = "an empty directory")
+    @CommandLine.Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "An empty directory for the nodes.")
     private Path directory;
 
-    @CommandLine.Option(names = "--accounts", defaultValue = "1000000")
+    @CommandLine.Option(
+            names = "--accounts",
+            paramLabel = "N",
+            defaultValue = "1000000",
+            description = "Accounts in the snapshot. Default: ${DEFAULT-VALUE}.")
     private int accounts;
 
     @CommandLine.Option(
             names = "--blocks-of",
-            description = "so many calls make the chain, of which the node fetches all blocks; no snapshot, no load")
+            paramLabel = "N",
+            description = "Instead, make a chain of N calls, and let the node fetch all its blocks without load.")
     private int calls;
 
-    @CommandLine.Option(names = "--heap", defaultValue = "192m", description = "of the node that joins")
+    @CommandLine.Option(
+            names = "--heap",
+            paramLabel = "SIZE",
+            defaultValue = "192m",
+            description = "Heap of the joining node. Default: ${DEFAULT-VALUE}.")
     private String heap;
 
     private final AtomicLong done = new AtomicLong();

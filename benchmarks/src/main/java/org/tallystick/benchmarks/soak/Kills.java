@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.soak.Child.say;
+import static org.tallystick.benchmarks.Output.say;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,18 +24,33 @@ import picocli.CommandLine;
 /** Kills a node under load again and again, and checks after each time what it had acknowledged and all that it keeps. */
 @CommandLine.Command(
         name = "kills",
-        description = "Kills a node under load with SIGKILL, again and again.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = {
+            "Kills a node under load with SIGKILL, again and again.",
+            "Checks that no acknowledged call is lost, and times each restart."
+        })
 final class Kills implements Callable<Integer> {
     private static final long SLOWEST_NANOS = 5_000_000_000L;
 
-    @CommandLine.Option(names = "--dir", required = true, description = "an empty directory for the node")
+    @CommandLine.Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "An empty directory for the node.")
     private Path directory;
 
-    @CommandLine.Option(names = "--kills", defaultValue = "100")
+    @CommandLine.Option(
+            names = "--kills",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Number of kills. Default: ${DEFAULT-VALUE}.")
     private int kills;
 
-    @CommandLine.Option(names = "--seed", defaultValue = "1")
+    @CommandLine.Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "Seed that chooses the moments. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
     private final Set<Hash> acknowledged = ConcurrentHashMap.newKeySet();

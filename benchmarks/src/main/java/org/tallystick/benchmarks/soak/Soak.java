@@ -3,11 +3,11 @@ package org.tallystick.benchmarks.soak;
 import org.tallystick.benchmarks.soak.hostile.HostileSoak;
 import picocli.CommandLine;
 
-/** What a node bears; see the subcommands. */
+/** The group of commands that put real nodes under long load, damage and attack. */
 @CommandLine.Command(
         name = "soak",
-        description = "What a node bears.",
-        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Puts real nodes under long load, damage and attack.",
         subcommands = {
             Kills.class,
             Flips.class,
@@ -18,11 +18,6 @@ import picocli.CommandLine;
             AttachmentSpeed.class,
             HostileSoak.class
         })
-final class Soak {
+public final class Soak {
     private Soak() {}
-
-    /** Runs a subcommand; the exit status is 0 when what it checks held. */
-    public static void main(String[] args) {
-        System.exit(new CommandLine(new Soak()).execute(args));
-    }
 }

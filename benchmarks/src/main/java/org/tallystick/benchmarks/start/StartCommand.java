@@ -10,42 +10,50 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Starts single nodes, again and again, and beside them JVMs that do nothing; reports medians. */
 @Command(
         name = "start",
-        mixinStandardHelpOptions = true,
-        description = "How long a single node takes from the start of its JVM until it is ready, the first time (keys,"
-                + " genesis and store are made) and again; and its resident memory after some time without work, beside"
-                + " that of a JVM that does nothing, with the same flags.")
-final class StartCommand implements Callable<Integer> {
+        sortOptions = false,
+        description = {
+            "Measures the start time and the idle memory of one node.",
+            "Times a node from the start of its JVM until it is ready: the first time, when it makes"
+                    + " keys, genesis and store, and again. A JVM that does nothing runs beside it for" + " comparison."
+        })
+public final class StartCommand implements Callable<Integer> {
     /** What a process prints when it is ready. */
     static final String READY = "ready";
 
-    @Option(names = "--runs", defaultValue = "7", description = "of each kind (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "7",
+            description = "Starts of each kind. Default: ${DEFAULT-VALUE}.")
     private int runs;
 
     @Option(
             names = "--idle",
+            paramLabel = "MILLIS",
             defaultValue = "5000",
-            description = "ms until memory is read (default: ${DEFAULT-VALUE})")
+            description = "Idle time before the memory is read. Default: ${DEFAULT-VALUE}.")
     private long idleMillis;
 
-    @Option(names = "--flags", defaultValue = "", description = "of the JVMs measured (default: none)")
+    @Option(
+            names = "--flags",
+            paramLabel = "FLAGS",
+            defaultValue = "",
+            description = "Flags of the measured JVMs. Default: none.")
     private String flags;
 
-    @Option(names = "--json", description = "where the result is written besides")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
     private Path json;
 
-    /** Exits with 0. */
-    public static void main(String[] words) {
-        System.exit(new CommandLine(new StartCommand()).execute(words));
-    }
+    private StartCommand() {}
 
     @Override
     public Integer call() throws Exception {
@@ -59,7 +67,7 @@ final class StartCommand implements Callable<Integer> {
         } finally {
             TemporaryDirectory.delete(directory);
         }
-        return 0;
+        return ExitStatus.PASSED;
     }
 
     private Map<String, Object> measure(Path directory) throws IOException, InterruptedException {

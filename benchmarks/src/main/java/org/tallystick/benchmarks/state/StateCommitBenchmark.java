@@ -35,7 +35,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
  * Blocks of 1,000 changed values among 100,000 keys: the tree after them, and all of it in RocksDB, synced; changes a
- * second on one thread. The limit is a commit of the values alone. {@link StateCommitBench} measures larger states.
+ * second on one thread. The limit is a commit of the values alone. {@link StateCommitCommand} measures larger states.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)

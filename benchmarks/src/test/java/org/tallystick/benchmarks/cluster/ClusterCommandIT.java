@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.benchmarks.Bench;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -123,6 +125,8 @@ class ClusterCommandIT {
     }
 
     private int execute(String... words) {
-        return ClusterCommand.execute(new PrintWriter(out, true), new PrintWriter(err, true), words);
+        String[] arguments =
+                Stream.concat(Stream.of("cluster"), Stream.of(words)).toArray(String[]::new);
+        return Bench.execute(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
     }
 }

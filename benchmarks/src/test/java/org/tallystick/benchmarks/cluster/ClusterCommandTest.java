@@ -7,8 +7,10 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.benchmarks.Bench;
 
 /** What the command answers before it starts a node; {@link ClusterCommandIT} runs real clusters. */
 class ClusterCommandTest {
@@ -57,6 +59,8 @@ class ClusterCommandTest {
     }
 
     private int execute(String... words) {
-        return ClusterCommand.execute(new PrintWriter(out, true), new PrintWriter(err, true), words);
+        String[] arguments =
+                Stream.concat(Stream.of("cluster"), Stream.of(words)).toArray(String[]::new);
+        return Bench.execute(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
     }
 }

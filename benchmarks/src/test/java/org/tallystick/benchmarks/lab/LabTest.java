@@ -3,16 +3,22 @@ package org.tallystick.benchmarks.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.benchmarks.Bench;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.Spans;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.sim.ScenarioText;
 
 class LabTest {
     private static final long SECOND = 1_000_000_000L;
@@ -23,14 +29,23 @@ class LabTest {
     @Test
     void aRunIsMeasuredAndTheSameAgain() throws Exception {
         Path file = directory.resolve("run.json");
-        assertThat(Lab.run("simulate", "--for", "3s", "--faults", "loss=0.1,slow-disk=20@1s-2s", "--json", "" + file))
+        assertThat(lab("simulate", "--for", "3s", "--faults", "loss=0.1,slow-disk=20@1s-2s", "--json", "" + file))
                 .isZero();
         Map<String, Object> once = Json.read(file);
         assertThat(once).containsEntry("safety", "held").containsEntry("liveness", "held");
         assertThat((Integer) once.get("committed_transactions")).isPositive();
-        assertThat(Lab.run("simulate", "--scenario", "" + once.get("scenario"), "--json", "" + file))
+        assertThat(lab("simulate", "--scenario", "" + once.get("scenario"), "--json", "" + file))
                 .isZero();
         assertThat(Json.read(file)).containsEntry("trace_hash", once.get("trace_hash"));
+    }
+
+    @Test
+    void aRandomScenarioIsReplayedFromItsSeed() throws Exception {
+        Path file = directory.resolve("run.json");
+        assertThat(lab("simulate", "--random", "--engine", "poa", "--seed", "2", "--json", "" + file))
+                .isZero();
+        Scenario explored = Scenario.random(2, Engines.named("poa"));
+        assertThat(Json.read(file)).containsEntry("scenario", ScenarioText.of(explored));
     }
 
     @Test
@@ -38,23 +53,23 @@ class LabTest {
     void explorationTellsWhatItCovered() throws Exception {
         Path file = directory.resolve("explored.json");
         int runs = RunLength.of(2, 6);
-        assertThat(Lab.run("explore", "--runs", "" + runs, "--engine", "bft", "--threads", "1", "--json", "" + file))
+        assertThat(lab("explore", "--runs", "" + runs, "--engine", "bft", "--threads", "1", "--json", "" + file))
                 .isZero();
         assertThat(((Map<?, ?>) Json.read(file).get("bft")).get("runs")).isEqualTo(runs);
     }
 
     @Test
     void aBrokenPromiseIsAnExitStatusAndNonsenseIsAnother() {
-        assertThat(Lab.run("simulate", "--for", "5s", "--faults", "crash=2@1s")).isZero(); // healed at the end
-        assertThat(Lab.run("simulate", "--faults", "silent=4", "--for", "3s")).isEqualTo(1);
-        assertThat(Lab.run("simulate", "--faults", "lost=1")).isEqualTo(2);
-        assertThat(Lab.run("simulate", "--engine", "none")).isEqualTo(2);
-        assertThat(Lab.run("simulate", "--nonsense")).isEqualTo(2);
-        assertThat(Lab.run("simulate", "--trace")).isEqualTo(2);
-        assertThat(Lab.run("simulate", "--faults", "crash=5")).isEqualTo(2); // of four machines
-        assertThat(Lab.run("simulate", "--load", "clients=many")).isEqualTo(2);
-        assertThat(Lab.run("explore", "--runs", "0")).isEqualTo(2);
-        assertThat(Lab.run("explore", "--engine", "poa", "--byzantine", "f+1")).isEqualTo(2);
+        assertThat(lab("simulate", "--for", "5s", "--faults", "crash=2@1s")).isZero(); // healed at the end
+        assertThat(lab("simulate", "--faults", "silent=4", "--for", "3s")).isEqualTo(1);
+        assertThat(lab("simulate", "--faults", "lost=1")).isEqualTo(2);
+        assertThat(lab("simulate", "--engine", "none")).isEqualTo(2);
+        assertThat(lab("simulate", "--nonsense")).isEqualTo(2);
+        assertThat(lab("simulate", "--trace")).isEqualTo(2);
+        assertThat(lab("simulate", "--faults", "crash=5")).isEqualTo(2); // of four machines
+        assertThat(lab("simulate", "--load", "clients=many")).isEqualTo(2);
+        assertThat(lab("explore", "--runs", "0")).isEqualTo(2);
+        assertThat(lab("explore", "--engine", "poa", "--byzantine", "f+1")).isEqualTo(2);
     }
 
     @Test
@@ -74,12 +89,12 @@ class LabTest {
             "--threads",
             "1"
         };
-        assertThat(Lab.run(with(sweep, "--out", one, "--shard", "1/2"))).isZero();
-        assertThat(Lab.run(with(sweep, "--out", two, "--shard", "2/2"))).isZero();
+        assertThat(lab(with(sweep, "--out", one, "--shard", "1/2"))).isZero();
+        assertThat(lab(with(sweep, "--out", two, "--shard", "2/2"))).isZero();
         assertThat(one.resolve("runs").toFile().list()).hasSize(2);
         Path first = one.resolve("runs").resolve(one.resolve("runs").toFile().list()[0]);
         Object before = Files.getLastModifiedTime(first);
-        assertThat(Lab.run(with(sweep, "--out", one, "--shard", "1/2", "--merge", two)))
+        assertThat(lab(with(sweep, "--out", one, "--shard", "1/2", "--merge", two)))
                 .isZero();
         assertThat(Files.getLastModifiedTime(first)).isEqualTo(before);
         assertThat(one.resolve("runs").toFile().list()).hasSize(4);
@@ -91,13 +106,18 @@ class LabTest {
     void aSweepThatMakesNoSenseIsRefusedBeforeItsFirstRun() {
         Path out = directory.resolve("out");
         String[] sweep = {"compare", "--out", "" + out, "--validators", "4", "--for", "2s"};
-        assertThat(Lab.run(with(sweep, "--faults", "none/loss=2"))).isEqualTo(2);
-        assertThat(Lab.run(with(sweep, "--engines", "bft,none"))).isEqualTo(2);
-        assertThat(Lab.run(with(sweep, "--shard", "2"))).isEqualTo(2);
-        assertThat(Lab.run(with(sweep, "--seeds", "0"))).isEqualTo(2);
-        assertThat(Lab.run(with(sweep, "--merge", directory.resolve("nowhere"))))
-                .isEqualTo(2);
+        assertThat(lab(with(sweep, "--faults", "none/loss=2"))).isEqualTo(2);
+        assertThat(lab(with(sweep, "--engines", "bft,none"))).isEqualTo(2);
+        assertThat(lab(with(sweep, "--shard", "2"))).isEqualTo(2);
+        assertThat(lab(with(sweep, "--seeds", "0"))).isEqualTo(2);
+        assertThat(lab(with(sweep, "--merge", directory.resolve("nowhere")))).isEqualTo(2);
         assertThat(out).doesNotExist();
+    }
+
+    private static int lab(String... words) {
+        String[] arguments = Stream.concat(Stream.of("lab"), Stream.of(words)).toArray(String[]::new);
+        PrintWriter ignored = new PrintWriter(Writer.nullWriter());
+        return Bench.execute(ignored, ignored, arguments);
     }
 
     private static String[] with(String[] some, Object... more) {
@@ -120,7 +140,7 @@ class LabTest {
     @Test
     void threeDelaysToAQuorumAreAsCountedByHand() {
         // All delays are 10 ms: the proposal takes one, each round of votes another; the leader itself waits for two.
-        assertThat(new DelayBound(org.tallystick.testkit.sim.ScenarioText.profile("uniform:10000000+0"), 4, 3).median())
+        assertThat(new DelayBound(ScenarioText.profile("uniform:10000000+0"), 4, 3).median())
                 .isEqualTo(30_000_000);
     }
 

@@ -2,14 +2,14 @@ package org.tallystick.consensus.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
-/** That the simulator's checks can fail. All seeded bugs are looked for by {@link MutantHunt}; here a few, in seconds. */
+/** That the simulator's checks can fail. {@code bench.sh mutants} searches for all seeded bugs, this test for a few. */
 class MutantsTest {
     private static final List<String> QUICK = List.of(
             "a quorum of f + 1", "finalize after nullify", "notarize votes not in the journal", "no view timer");
@@ -20,7 +20,7 @@ class MutantsTest {
         List<String> stale = new ArrayList<>();
         for (Mutant mutant : MutantHunt.all()) {
             try {
-                mutant.sources(MutantHunt.root());
+                mutant.sources(MutantHunt.enclosingCheckout());
             } catch (IllegalStateException e) {
                 stale.add(e.getMessage());
             }
@@ -32,13 +32,9 @@ class MutantsTest {
     @Test
     @LongRun
     void explorationFindsSeededBugs() throws Exception {
+        MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 60, Duration.ofDays(1), 1);
         for (String name : QUICK.subList(0, RunLength.of(1, QUICK.size()))) {
-            Mutant mutant = MutantHunt.all().stream()
-                    .filter(each -> each.name().equals(name))
-                    .findFirst()
-                    .orElseThrow();
-            Map<String, Object> found = MutantHunt.hunt(mutant, 1, 60, Long.MAX_VALUE, 1);
-            assertThat(found).as(name).containsKey("violation");
+            assertThat(hunt.search(name).violation()).as(name).isPresent();
         }
     }
 }

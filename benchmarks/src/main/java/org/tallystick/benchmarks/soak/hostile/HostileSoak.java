@@ -17,8 +17,12 @@ import picocli.CommandLine;
 /** Attacks a ledger of four organisations from within and without; {@code ledger-core/docs/reference/performance.md} has the method. */
 @CommandLine.Command(
         name = "hostile",
-        description = "One of four member organisations and clients without keys attack; honest calls must go on.",
-        mixinStandardHelpOptions = true)
+        sortOptions = false,
+        description = {
+            "Attacks a ledger from within and without.",
+            "One of four member organisations attacks, and so do clients without keys. Honest calls"
+                    + " must go on. Takes about four minutes, and needs Linux."
+        })
 public final class HostileSoak implements Callable<Integer> {
     private static final int MAX_SECONDS = 295;
     private static final int FULL_SECONDS = 220;
@@ -32,22 +36,24 @@ public final class HostileSoak implements Callable<Integer> {
 
     @CommandLine.Option(
             names = "--seconds",
+            paramLabel = "SECONDS",
             defaultValue = "" + FULL_SECONDS,
-            description =
-                    "of all phases together, from 10 to ${DEFAULT-VALUE}; a short run measures the JVM's compiler too")
+            description = "Length of all phases together, from 10 to ${DEFAULT-VALUE}, which is the default. A"
+                    + " short run also measures the JVM's compiler.")
     private int seconds;
 
     @CommandLine.Option(
             names = "--load",
+            paramLabel = "PART",
             defaultValue = "0.5",
-            description = "the honest rate, as a part of the peak without attack; ${DEFAULT-VALUE} by default")
+            description = "The honest rate, as a part of the peak without attack. Default: ${DEFAULT-VALUE}.")
     private double load;
 
     @CommandLine.Option(
             names = "--strength",
+            paramLabel = "FACTOR",
             defaultValue = "1",
-            description =
-                    "multiplies the rate of every attack, to find what a machine bears; ${DEFAULT-VALUE} by default")
+            description = "Multiplies the rate of every attack. Default: ${DEFAULT-VALUE}.")
     private double strength;
 
     @CommandLine.Spec

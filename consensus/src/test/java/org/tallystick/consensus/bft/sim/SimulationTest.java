@@ -223,8 +223,7 @@ class SimulationTest {
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 SimRuns.class.getName()));
-        command.addAll(
-                List.of("--engine", engine.name(), "--runs", "" + runs, "--seed", "1", "--threads", "1", "--hashes"));
+        command.addAll(List.of(engine.name(), Integer.toString(runs)));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();

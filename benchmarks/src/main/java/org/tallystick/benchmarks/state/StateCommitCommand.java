@@ -1,7 +1,8 @@
 package org.tallystick.benchmarks.state;
 
+import static org.tallystick.benchmarks.Output.say;
+
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -42,51 +42,81 @@ import picocli.CommandLine;
  * what that took. A directory is filled once and can be measured many times.
  */
 @CommandLine.Command(
-        name = "state-commit",
-        description = "Measures state commits: 32-byte keys and values, each block synced.",
-        mixinStandardHelpOptions = true)
-public final class StateCommitBench implements Callable<Integer> {
+        name = "state",
+        sortOptions = false,
+        description = {
+            "Measures state commits and proofs on a large state.",
+            "Commits blocks of random updates to RocksDB, each synced. Keys and values have 32 bytes."
+        })
+public final class StateCommitCommand implements Callable<Integer> {
     private static final Hash CHAIN = Hash.of(new byte[Hash.SIZE]);
     private static final int FILL = 50_000;
     private static final int PROOFS = 5_000;
 
-    @CommandLine.Option(names = "--dir", required = true, description = "where the store is, or is to be made")
+    @CommandLine.Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "The store. It is filled the first time, and can be measured again.")
     private Path directory;
 
-    @CommandLine.Option(names = "--keys", defaultValue = "1000000", description = "how many keys there are")
+    @CommandLine.Option(
+            names = "--keys",
+            paramLabel = "N",
+            defaultValue = "1000000",
+            description = "Keys in the state. Default: ${DEFAULT-VALUE}.")
     private int keys;
 
-    @CommandLine.Option(names = "--block", defaultValue = "1000", description = "updates in a block")
+    @CommandLine.Option(
+            names = "--block",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Updates in a block. Default: ${DEFAULT-VALUE}.")
     private int block;
 
-    @CommandLine.Option(names = "--seconds", defaultValue = "30", description = "how long to measure")
+    @CommandLine.Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            defaultValue = "30",
+            description = "Time that is measured. Default: ${DEFAULT-VALUE}.")
     private int seconds;
 
-    @CommandLine.Option(names = "--warm-up", defaultValue = "10", description = "seconds before measuring")
+    @CommandLine.Option(
+            names = "--warm-up",
+            paramLabel = "SECONDS",
+            defaultValue = "10",
+            description = "Time before that. Default: ${DEFAULT-VALUE}.")
     private int warmUp;
 
-    @CommandLine.Option(names = "--cache-mib", defaultValue = "64", description = "memory for the trie's entries")
+    @CommandLine.Option(
+            names = "--cache-mib",
+            paramLabel = "MIB",
+            defaultValue = "64",
+            description = "Memory for the trie's entries. Default: ${DEFAULT-VALUE}.")
     private int cacheMib;
 
-    @CommandLine.Option(names = "--store-cache-mib", defaultValue = "32", description = "RocksDB's block cache")
+    @CommandLine.Option(
+            names = "--store-cache-mib",
+            paramLabel = "MIB",
+            defaultValue = "32",
+            description = "RocksDB's block cache. Default: ${DEFAULT-VALUE}.")
     private int storeCacheMib;
 
-    @CommandLine.Option(names = "--write-buffer-mib", defaultValue = "64", description = "RocksDB's write buffers")
+    @CommandLine.Option(
+            names = "--write-buffer-mib",
+            paramLabel = "MIB",
+            defaultValue = "64",
+            description = "RocksDB's write buffers. Default: ${DEFAULT-VALUE}.")
     private int writeBufferMib;
 
-    @CommandLine.Option(names = "--seed", defaultValue = "1")
+    @CommandLine.Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "Seed of the updates. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
-    private final PrintStream out;
-
-    private StateCommitBench(PrintStream out) {
-        this.out = out;
-    }
-
-    /** Runs it. */
-    public static void main(String[] args) {
-        new CommandLine(new StateCommitBench(System.out)).execute(args);
-    }
+    private StateCommitCommand() {}
 
     private record Made(StateTree tree, StateTree.Stored stored, WriteBatch batch) {}
 
@@ -253,10 +283,6 @@ public final class StateCommitBench implements Callable<Integer> {
         say(
                 "proof of a key: p50 %d us, p99 %d us, at most %d us; at most %d bytes",
                 times[PROOFS / 2] / 1000, times[PROOFS * 99 / 100] / 1000, times[PROOFS - 1] / 1000, largest);
-    }
-
-    private void say(String format, Object... values) {
-        out.printf(Locale.ROOT, format + "%n", values);
     }
 
     private static double since(long begin) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
-class CompareTest {
+class CommitComparisonTest {
     /** The machine was ten times as fast in the second run of the first commit, and twice in that of the second. */
     @Test
     void ratiosAreToTheLimitOfTheSameRun() {
@@ -37,7 +37,7 @@ class CompareTest {
 
     private static String report(List<List<Figure>> before, List<List<Figure>> after) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        Compare.report(before, after, new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        CommitComparison.report(before, after, new PrintStream(bytes, true, StandardCharsets.UTF_8));
         return bytes.toString(StandardCharsets.UTF_8);
     }
 }

@@ -1,0 +1,70 @@
+#!/bin/sh
+# The one command for measurements: sh benchmarks/bench.sh --help
+# Builds what has changed, and starts Java with the flags that suit the subcommand. BENCH_JVM replaces those flags.
+# shellcheck disable=SC2086 # flags are split into words
+set -eu
+root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
+module=benchmarks
+. "$root/.mvn/launch.sh"
+
+main=org.tallystick.benchmarks.Bench
+fast=$target/fast # a copy of the jars that starts faster, and an archive of the classes that a node loads
+archive=$fast/node.jsa
+
+# Runs a cluster of one node for a moment, and archives the classes that the node has loaded.
+archive_classes() {
+    "$java" -Xmx256m -Dtallystick.node.flags="-XX:DumpLoadedClassList=$fast/classes.lst" -cp "$fast/*" \
+        $main cluster --nodes 1 --clients 2 --accounts 4 --warmup 0s --duration 1s >/dev/null 2>&1 || return 1
+    # Some builds of JDK 17 crash on the lines that describe lambdas.
+    grep -v '^@' "$fast/classes.lst" >"$fast/plain.lst" || return 1
+    "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:SharedClassListFile="$fast/plain.lst" \
+        -XX:SharedArchiveFile="$archive" -cp "$fast/*" >/dev/null 2>&1
+}
+
+# Renews the copy and the archive after a build. A cluster also runs without them, so a failure is not an error.
+prepare_fast_start() {
+    if [ -d "$fast" ] && [ ! "$jar" -nt "$fast" ]; then
+        return
+    fi
+    echo "Archiving the classes of a node, so that nodes start faster." >&2
+    rm -rf "$fast"
+    if "$java" -cp "$classpath" org.tallystick.benchmarks.cluster.PlainJars "$fast" "$jar" "$target"/lib/*; then
+        archive_classes || rm -f "$archive"
+        touch "$fast"
+    else
+        rm -rf "$fast"
+    fi
+}
+
+huge_pages=
+if [ "$(uname)" = Linux ]; then
+    huge_pages=-XX:+UseTransparentHugePages
+fi
+terminal=false
+if [ -t 2 ] && [ -z "${NO_COLOR:-}" ] && [ "${TERM:-dumb}" != dumb ]; then
+    terminal=true
+fi
+shared_archive=
+log_level=off
+
+case "${1:-} ${2:-}" in
+'cluster '*)
+    prepare_fast_start
+    if [ -d "$fast" ]; then classpath="$fast/*"; fi
+    if [ -f "$archive" ]; then shared_archive=-XX:SharedArchiveFile=$archive; fi
+    flags='-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr'
+    log_level=warn
+    ;;
+# One run is one thread, which is faster when its young objects stay in the processor's caches.
+'lab simulate') flags="-Xmx2g -Xmn24m -XX:+UseSerialGC $huge_pages" ;;
+'lab '* | 'mutants '*) flags='-Xmx1500m -XX:+UseParallelGC' ;;
+'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
+'gateway '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
+'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
+'start '*) flags='-Xmx128m -XX:+UseSerialGC' ;;
+*) flags=-Xmx256m log_level=warn ;; # JMH hands its own flags to its forks, so no collector is chosen here
+esac
+
+exec "$java" --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=$log_level \
+    -Dtallystick.root="$root" -Dtallystick.archive="$archive" -Dtallystick.terminal=$terminal \
+    ${shared_archive:+"$shared_archive"} ${BENCH_JVM:-$flags} -cp "$classpath" $main "$@"

@@ -1,0 +1,107 @@
+package org.tallystick.benchmarks.gateway;
+
+import static org.tallystick.benchmarks.Output.say;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Compares throughputs on a machine whose speed drifts. Disturbed and undisturbed windows take turns, and each disturbed
+ * window is divided by the mean of its two neighbours. The undisturbed baseline has embedded clients at full speed.
+ *
+ * <p>Loads and disturbances are handed over running, and are closed at the end of their window. Not thread-safe.
+ */
+final class ThroughputComparison {
+    /** Enough for a load to reach its full rate. */
+    static final Duration SHORT_SETTLING = Duration.ofSeconds(1);
+
+    private static final Duration WINDOW = Duration.ofSeconds(8);
+    private static final int UNPACED = 1_000_000;
+    private static final Pattern SERVICE_THREADS = Pattern.compile("gateway|projection|attachments|contract-queries");
+
+    /**
+     * What one window showed.
+     *
+     * @param rate final transfers a second
+     * @param servicesPercent processor time of the node's services, in percent of one core
+     * @param compilerPercent time for which the JIT was busy, in percent; a high value makes the window doubtful
+     */
+    private record Sample(double rate, double servicesPercent, double compilerPercent) {}
+
+    private final TransferNodes nodes;
+    private double baselineRate;
+
+    ThroughputComparison(TransferNodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Lets a load run for a time and one more window, and discards the result. */
+    void warmUp(AutoCloseable load, Duration time) throws Exception {
+        measure(load, time);
+    }
+
+    /** Measures the undisturbed window that precedes the next comparison. */
+    void measureBaseline(Duration settling) throws Exception {
+        baselineRate = measure(nodes.embedded(UNPACED), settling).rate();
+    }
+
+    /** Prints the throughput of other clients, which run instead of the embedded ones. */
+    void withOtherClients(String label, AutoCloseable clients) throws Exception {
+        compare(label, measure(clients, SHORT_SETTLING));
+    }
+
+    /** Prints the throughput of the embedded clients beside a disturbance. */
+    void beside(String label, AutoCloseable disturbance, Duration settling) throws Exception {
+        Sample disturbed;
+        try (disturbance) {
+            disturbed = measure(nodes.embedded(UNPACED), settling);
+        }
+        compare(label, disturbed);
+    }
+
+    private void compare(String label, Sample disturbed) throws Exception {
+        double before = baselineRate;
+        measureBaseline(SHORT_SETTLING);
+        double after = baselineRate;
+        double ratio = disturbed.rate() / ((before + after) / 2);
+        say(
+                "%-34s %6.0f/s between %6.0f and %6.0f: %.2f (of a core: services %.0f %%, JIT busy %.0f %%)",
+                label,
+                disturbed.rate(),
+                before,
+                after,
+                ratio,
+                disturbed.servicesPercent(),
+                disturbed.compilerPercent());
+    }
+
+    private Sample measure(AutoCloseable load, Duration settling) throws Exception {
+        try (load) {
+            TimeUnit.MILLISECONDS.sleep(settling.toMillis());
+            long finalsBefore = nodes.finals.get();
+            long serviceNanosBefore = serviceNanos();
+            long compilerMillisBefore = compilerMillis();
+            long began = System.nanoTime();
+            TimeUnit.MILLISECONDS.sleep(WINDOW.toMillis());
+            double seconds = (System.nanoTime() - began) / 1e9;
+            return new Sample(
+                    (nodes.finals.get() - finalsBefore) / seconds,
+                    100.0 * (serviceNanos() - serviceNanosBefore) / WINDOW.toNanos(),
+                    100.0 * (compilerMillis() - compilerMillisBefore) / WINDOW.toMillis());
+        }
+    }
+
+    @SuppressWarnings("deprecation") // Java 17 has no threadId
+    private static long serviceNanos() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> SERVICE_THREADS.matcher(thread.getName()).find())
+                .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
+                .sum();
+    }
+
+    private static long compilerMillis() {
+        return ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
+    }
+}

@@ -1,0 +1,111 @@
+package org.tallystick.benchmarks.jmh;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Clones two commits, and runs the microbenchmarks of each in turns, so that a change of the machine affects both. */
+@Command(
+        name = "compare",
+        description = {
+            "Compares the microbenchmarks of two commits.",
+            "Builds both and measures them in turns, three times each with one fork. Prints how the ratios to the limits"
+                    + " and the allocated bytes have changed. JMH's files stay in benchmarks/target/compare."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  bench.sh compare HEAD~1 HEAD hashing")
+public final class CompareCommitsCommand implements Callable<Integer> {
+    private static final int TURNS = 3;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "BEFORE", description = "The commit to compare with.")
+    private String before;
+
+    @Parameters(index = "1", paramLabel = "AFTER", description = "The commit to judge.")
+    private String after;
+
+    @Parameters(index = "2..*", paramLabel = "ARGUMENT", description = "The arguments of the command jmh.")
+    private List<String> jmhArguments = new ArrayList<>();
+
+    private CompareCommitsCommand() {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        String beforeCommit = resolve(before);
+        String afterCommit = resolve(after);
+        Path results = Files.createDirectories(Checkout.target("compare"));
+        try (TemporaryDirectory clones = new TemporaryDirectory()) {
+            Path beforeTree = checkOut(beforeCommit, clones.path().resolve("before"));
+            Path afterTree = checkOut(afterCommit, clones.path().resolve("after"));
+            List<List<Figure>> beforeRuns = new ArrayList<>();
+            List<List<Figure>> afterRuns = new ArrayList<>();
+            for (int turn = 1; turn <= TURNS; turn++) {
+                beforeRuns.add(measure(beforeTree, results.resolve("before-" + turn + ".json")));
+                afterRuns.add(measure(afterTree, results.resolve("after-" + turn + ".json")));
+            }
+            CommitComparison.report(beforeRuns, afterRuns, System.out);
+        }
+        return ExitStatus.PASSED;
+    }
+
+    /** The id of a commit. A clone would read a name such as {@code HEAD~1} differently. */
+    private String resolve(String name) throws IOException, InterruptedException {
+        Process git = new ProcessBuilder("git", "rev-parse", "--quiet", "--verify", name + "^{commit}")
+                .directory(Checkout.root().toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String id = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        if (git.waitFor() != 0) {
+            throw new ParameterException(spec.commandLine(), "There is no commit " + name + ".");
+        }
+        return id;
+    }
+
+    private static Path checkOut(String commit, Path tree) throws IOException, InterruptedException {
+        run(Checkout.root(), List.of("git", "clone", "--quiet", "--shared", "--no-checkout", ".", tree.toString()));
+        run(tree, List.of("git", "checkout", "--quiet", "--detach", commit));
+        return tree;
+    }
+
+    private List<Figure> measure(Path tree, Path result) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(jmhCommandOf(tree));
+        command.addAll(jmhArguments);
+        command.addAll(List.of("-f", "1", "-rf", "json", "-rff", result.toString()));
+        run(tree, command);
+        return Figure.read(result);
+    }
+
+    /** Commits that are older than {@code bench.sh} have a script of their own for JMH. */
+    private static List<String> jmhCommandOf(Path tree) {
+        return Files.exists(tree.resolve("benchmarks/bench.sh"))
+                ? List.of("sh", "benchmarks/bench.sh", "jmh")
+                : List.of("sh", "benchmarks/jmh.sh");
+    }
+
+    /** Runs a program to its end. Its output goes to standard error, which leaves standard output to the report. */
+    private static void run(Path directory, List<String> command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        process.getInputStream().transferTo(System.err);
+        int status = process.waitFor();
+        if (status != 0) {
+            throw new IOException(String.join(" ", command) + " ended with status " + status);
+        }
+    }
+}

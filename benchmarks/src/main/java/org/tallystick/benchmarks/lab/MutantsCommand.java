@@ -1,0 +1,95 @@
+package org.tallystick.benchmarks.lab;
+
+import static org.tallystick.benchmarks.Output.say;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.consensus.mutants.MutantHunt;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Lets the simulator search for each seeded bug, and prints a Markdown table of how fast it found them. */
+@Command(
+        name = "mutants",
+        sortOptions = false,
+        description = {
+            "Checks that the simulator finds known bugs.",
+            "Compiles each bug into a copy of the sources, and plays random scenarios until one fails. Exits with 1 if a"
+                    + " bug was not found."
+        })
+public final class MutantsCommand implements Callable<Integer> {
+    private static final int MAX_VIOLATION_CHARS = 100;
+    private static final long UNLIMITED_RUNS = Long.MAX_VALUE / 2;
+    private static final double NANOS_PER_MINUTE = 60e9;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--only", paramLabel = "TEXT", description = "Search only for the bugs whose names contain TEXT.")
+    private String only = "";
+
+    @Option(names = "--from", paramLabel = "TEXT", description = "Begin with the first bug whose name contains TEXT.")
+    private String from = "";
+
+    @Option(
+            names = "--core-minutes",
+            paramLabel = "M",
+            description = "Processor time after which a bug counts as missed. Default: ${DEFAULT-VALUE}.")
+    private double coreMinutes = 10;
+
+    @Option(names = "--seed", paramLabel = "S", description = "Seed of the first scenario. Default: ${DEFAULT-VALUE}.")
+    private long seed = 1;
+
+    @Option(names = "--threads", paramLabel = "N", description = "Runs at a time. Default: one for each processor.")
+    private int threads = Runtime.getRuntime().availableProcessors();
+
+    private MutantsCommand() {}
+
+    @Override
+    public Integer call() throws IOException, ReflectiveOperationException {
+        List<String> bugs = MutantHunt.names().stream()
+                .dropWhile(name -> !name.contains(from))
+                .filter(name -> name.contains(only))
+                .toList();
+        if (bugs.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "No bug matches --only and --from.");
+        }
+        Duration processorTime = Duration.ofNanos((long) (coreMinutes * NANOS_PER_MINUTE));
+        MutantHunt hunt = new MutantHunt(Checkout.root(), seed, UNLIMITED_RUNS, processorTime, threads);
+        say("| bug | runs | core-seconds | found as |");
+        say("|---|---|---|---|");
+        boolean allFound = true;
+        for (String bug : bugs) {
+            allFound &= search(hunt, bug);
+        }
+        return ExitStatus.of(allFound);
+    }
+
+    /** Prints the row of one bug, and returns whether the bug was found. */
+    private static boolean search(MutantHunt hunt, String bug) throws IOException, ReflectiveOperationException {
+        try {
+            MutantHunt.Result result = hunt.search(bug);
+            String foundAs = result.violation().map(MutantsCommand::asCell).orElse("**not found**");
+            double seconds = result.processorTime().toMillis() / 1e3;
+            say("| %s | %d | %.1f | %s |", bug, result.runs(), seconds, foundAs);
+            return result.violation().isPresent();
+        } catch (IllegalStateException noLongerFitsTheCode) {
+            say("| %s | | | %s |", bug, noLongerFitsTheCode.getMessage());
+            return false;
+        }
+    }
+
+    /** The beginning of a violation, without its time and without characters that would break the table. */
+    static String asCell(String violation) {
+        String withoutTime = violation.replaceFirst("^at [0-9.]+ s: ", "");
+        String beginning = withoutTime.split("[\\r\\n|]", -1)[0];
+        return beginning.length() > MAX_VIOLATION_CHARS ? beginning.substring(0, MAX_VIOLATION_CHARS) + "…" : beginning;
+    }
+}
