@@ -847,6 +847,7 @@
                     <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                     <excludes>
                       <exclude>org.tallystick.internal</exclude>
+                      <exclude>org.tallystick.consensus.internal</exclude>
                       <exclude>org.tallystick.node.cli</exclude>
                     </excludes>
                   </parameter>

@@ -8,6 +8,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,33 +27,53 @@ class CoreArchitectureTest extends ArchitectureContract {
         "org.tallystick.schema..",
         "org.tallystick.contract..",
         "org.tallystick.proof..",
-        "org.tallystick.spi.."
+        "org.tallystick.spi..",
+        "org.tallystick.internal.text..",
+        "org.tallystick.internal.codec..",
+        "org.tallystick.internal.schema..",
+        "org.tallystick.internal.contract..",
+        "org.tallystick.internal.runtime.."
     };
+
+    /** The internal packages that belong to the layer of a public package, and obey its rules. */
+    private static final Map<String, String> HELPERS = Map.of(
+            "model", "internal.text",
+            "crypto", "internal.crypto",
+            "codec", "internal.codec",
+            "schema", "internal.schema",
+            "contract", "internal.contract",
+            "spi", "internal.runtime");
 
     @ParameterizedTest
     @CsvSource({
         "model,    ''",
-        "files,    ''",
-        "crypto,   model files",
+        "internal.files, ''",
+        "crypto,   model internal.files",
         "codec,    model crypto",
         "schema,   model codec",
         "contract, model codec crypto schema",
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus",
-        "api,      model codec files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
+        "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
                 + " internal.repair internal.attachment",
     })
     void packageDependsOnlyOnThoseBelowIt(String name, String below) {
-        String allowed = below.isEmpty() ? name : name + " " + below;
-        String[] packages = Arrays.stream(allowed.split(" "))
-                .map(part -> "org.tallystick." + part + "..")
-                .toArray(String[]::new);
+        String[] allowed = packagesOf(name + " " + below);
         check(noClasses()
                 .that()
-                .resideInAPackage("org.tallystick." + name + "..")
+                .resideInAnyPackage(packagesOf(name))
                 .should()
-                .dependOnClassesThat(resideInAPackage(OURS).and(not(resideInAnyPackage(packages))))
+                .dependOnClassesThat(resideInAPackage(OURS).and(not(resideInAnyPackage(allowed))))
                 .because("dependencies point one way; move what is shared down, or hand it in through an interface"));
+    }
+
+    /** The patterns of layers, named with spaces between them, and of their helpers. */
+    private static String[] packagesOf(String layers) {
+        return Arrays.stream(layers.trim().split(" "))
+                .flatMap(layer -> Stream.of(layer, HELPERS.getOrDefault(layer, layer)))
+                .map(name -> "org.tallystick." + name + "..")
+                .distinct()
+                .toArray(String[]::new);
     }
 
     /** The packages of the node, from the bottom to the top; {@code internal.node} puts them together. */
@@ -73,7 +95,8 @@ class CoreArchitectureTest extends ArchitectureContract {
         "query,     state execution lifecycle chain mempool",
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
-        String published = "model files codec crypto schema contract spi proof api internal.index internal." + name;
+        String published =
+                "model internal.files codec crypto schema contract spi proof api internal.index internal." + name;
         String parts = below.isEmpty() ? "" : " internal." + below.replace(" ", " internal.");
         packageDependsOnlyOnThoseBelowIt("internal." + name, published + parts);
     }
@@ -107,9 +130,9 @@ class CoreArchitectureTest extends ArchitectureContract {
     void modelUsesNothingButJava() {
         check(noClasses()
                 .that()
-                .resideInAPackage("org.tallystick.model..")
+                .resideInAnyPackage(packagesOf("model"))
                 .should()
-                .dependOnClassesThat(not(resideInAnyPackage("org.tallystick.model..", "java..")))
+                .dependOnClassesThat(not(resideInAnyPackage(packagesOf("model")).or(resideInAPackage("java.."))))
                 .because("the model is plain values; logging and I/O belong to those who use it"));
     }
 
@@ -132,8 +155,8 @@ class CoreArchitectureTest extends ArchitectureContract {
                         .and()
                         .haveNameNotMatching("org\\.tallystick\\.api\\.Ledger(Builder|Stores)(\\$.*)?")
                         .should()
-                        .dependOnClassesThat()
-                        .resideInAPackage("org.tallystick.internal..")
+                        .dependOnClassesThat(resideInAPackage("org.tallystick.internal..")
+                                .and(not(resideInAnyPackage(packagesOf("codec internal.files")))))
                         .because(
                                 "the API is interfaces and values; only LedgerBuilder and LedgerStores use what is behind them"));
     }
@@ -145,7 +168,6 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .resideInAnyPackage(
                         "org.tallystick.api..",
                         "org.tallystick.model..",
-                        "org.tallystick.files..",
                         "org.tallystick.codec..",
                         "org.tallystick.crypto..",
                         "org.tallystick.schema..",

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
@@ -25,8 +25,8 @@ import org.tallystick.model.Receipt;
 public record CallResult<R>(
         SubmitResult submitted,
         Call<R> call,
-        ContractRecords records,
-        Function<ContractId, Optional<ContractRecords>> others) {
+        ContractCodec records,
+        Function<ContractId, Optional<ContractCodec>> others) {
     /**
      * The contract's answer.
      *
@@ -60,15 +60,12 @@ public record CallResult<R>(
     }
 
     /** The records with an event or a reason: the caller's own, where they have it. */
-    static Optional<ContractRecords> knowing(
-            ContractId contract,
-            String name,
-            ContractRecords own,
-            Function<ContractId, Optional<ContractRecords>> others) {
+    static Optional<ContractCodec> knowing(
+            ContractId contract, String name, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
         return own.id().equals(contract) && own.knows(name) ? Optional.of(own) : others.apply(contract);
     }
 
-    static Event read(ContractRecords records, ContractEvent event) {
+    static Event read(ContractCodec records, ContractEvent event) {
         try {
             return records.event(event);
         } catch (MalformedException e) {

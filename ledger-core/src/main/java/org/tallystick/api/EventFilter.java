@@ -2,15 +2,15 @@ package org.tallystick.api;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.tallystick.api.Announced.Position;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.api.FinalEvent.Position;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Receipt;
 
 /** Takes the events of one type out of blocks. */
 record EventFilter<E extends Event>(
-        ContractRecords records, Class<E> type, Position from, Consumer<Announced<E>> listener)
+        ContractCodec records, Class<E> type, Position from, Consumer<FinalEvent<E>> listener)
         implements BlockListener {
     @Override
     public void onBlock(FinalBlock block) {
@@ -21,7 +21,7 @@ record EventFilter<E extends Event>(
                 if (event.contract().equals(records.id())
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {
-                    listener.accept(new Announced<>(type.cast(CallResult.read(records, event)), at, receipt));
+                    listener.accept(new FinalEvent<>(type.cast(CallResult.read(records, event)), at, receipt));
                 }
             }
         }

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.tallystick.codec.GenesisJson;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.files.DurableFile;
+import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 

@@ -1,9 +1,11 @@
 package org.tallystick.api;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.spi.transport.PeerInfo;
 
-/** Backup and repair of a running node's store. For a store that no node has open see {@link LedgerStores}. */
+/** Metrics, peers, backup and repair of a running node. For a store that no node has open see {@link LedgerStores}. */
 public interface LedgerOperations {
     /**
      * Writes a backup as of the last final block into a new file. Completes with that block when the file is on disk; one
@@ -21,4 +23,10 @@ public interface LedgerOperations {
 
     /** The figures of this node now. May block while the store is asked for its size. */
     Metrics metrics();
+
+    /** The peers connected now. */
+    Collection<PeerInfo> peers();
+
+    /** The address on which this node accepts peers, such as {@code 127.0.0.1:30303}. */
+    String listenAddress();
 }

@@ -5,15 +5,22 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.members.Payer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Transaction;
 import org.tallystick.schema.SchemaDecoder;
 
-/** The state of all contracts, for programs that know no contract's classes. Safe for use by several threads. */
+/**
+ * The state of all contracts: after earlier blocks, and in encoded form for programs that know no contract's classes. See
+ * {@link Ledger#state()}. Safe for use by several threads.
+ */
 public interface LedgerState {
     /** A key of a contract's state with its value, which is empty when a block has removed it. */
     record StateEntry(String contract, Bytes key, Optional<Bytes> value) {}
@@ -51,9 +58,68 @@ public interface LedgerState {
      */
     Optional<List<BlockChanges>> changes(long from, int max);
 
-    /** As {@link Ledger#query(ContractId, Bytes)}, and tells the contract {@linkplain StateReader#reader() who asks}. */
+    /** As {@link #query(ContractId, Bytes)}, and tells the contract {@linkplain StateReader#reader() who asks}. */
     CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request);
 
     /** The keys of an account; empty when it has only its first one. */
     CompletableFuture<Optional<AccountRecord>> keys(AccountId account);
+
+    /**
+     * The codec of the contract that a call, query or event belongs to.
+     *
+     * @throws IllegalArgumentException when the ledger lists no such contract
+     */
+    ContractCodec codec(Class<?> type);
+
+    /** The codec of the newest version of a contract that this node has; empty when it has none that is made of records. */
+    Optional<ContractCodec> codec(ContractId contract);
+
+    /**
+     * Queries a contract's state after the last final block, which the answer names.
+     *
+     * @param request in the contract's own encoding
+     */
+    CompletableFuture<QueryResult> query(ContractId contract, Bytes request);
+
+    /**
+     * Queries a contract's state after an earlier block, if this node's {@link Retention} keeps it. Such an answer cannot
+     * be proven: proofs cover the current state only.
+     *
+     * @param request in the contract's own encoding
+     * @param height from 0
+     */
+    CompletableFuture<QueryResult> query(ContractId contract, Bytes request, long height);
+
+    /**
+     * Queries a contract's state after an earlier block, as {@link #query(ContractId, Bytes, long)}. Fails with
+     * {@link RevertedException} when the contract cannot answer.
+     */
+    default <R> CompletableFuture<R> query(Query<R> query, long height) {
+        TypedQuery<R> typed = new TypedQuery<>(this, query);
+        return query(typed.contract(), typed.request(), height).thenApply(typed::answer);
+    }
+
+    /**
+     * The value of a state key after a block, as {@link #query(ContractId, Bytes, long)}.
+     *
+     * @param namespace a contract's name, or empty for the ledger's own keys, see {@link org.tallystick.codec.StateKeys}
+     * @param height from 0
+     */
+    CompletableFuture<StateResult> value(String namespace, Bytes key, long height);
+
+    /**
+     * The sequence number that the ledger expects next in a lane of an account, as of the last final block.
+     *
+     * @param lane from 0 to 65,535
+     */
+    CompletableFuture<Long> nextSequence(AccountId account, int lane);
+
+    /**
+     * The payer that would be charged for a transaction now. For services that share their own capacity by payer.
+     * Only the signatures show that a transaction is its sender's, and this does not check them. Reads a few state entries
+     * on the caller's thread, as {@link Ledger#submit} does.
+     *
+     * @throws org.tallystick.spi.storage.StorageException when the store cannot be read
+     */
+    Payer payerOf(Transaction body);
 }

@@ -5,9 +5,9 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeFactory;
 import org.tallystick.internal.repair.BackupService;
+import org.tallystick.internal.runtime.OwnThread;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
-import org.tallystick.spi.runtime.OwnThread;
 import org.tallystick.spi.storage.Storage;
 
 /** Restores and verifies stores that no node has open. */

@@ -10,7 +10,7 @@ import org.tallystick.model.ContractId;
 /**
  * How long a node keeps transactions, receipts and historical state. Blocks are removed once they are older than both bounds
  * that are given, by the time of blocks. Headers, certificates, what proofs need of old blocks, and the present state are
- * always kept. Historical state can be asked for ({@link Ledger#query(ContractId, Bytes, long)}) as long as its blocks.
+ * always kept. Historical state can be asked for ({@link LedgerState#query(ContractId, Bytes, long)}) as long as its blocks.
  *
  * <p>A node cannot give removed blocks to others: one node must keep all, or new nodes begin with a snapshot.
  *

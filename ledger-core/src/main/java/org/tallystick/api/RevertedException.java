@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Reason;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
@@ -34,8 +34,8 @@ public final class RevertedException extends LedgerException {
 
     /** Of a contract with records. */
     static RevertedException of(
-            Outcome.Reverted reverted, ContractRecords own, Function<ContractId, Optional<ContractRecords>> others) {
-        ContractRecords called = CallResult.knowing(reverted.contract(), reverted.code(), own, others)
+            Outcome.Reverted reverted, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
+        ContractCodec called = CallResult.knowing(reverted.contract(), reverted.code(), own, others)
                 .orElse(null);
         if (called == null) {
             return new RevertedException(reverted.code(), "contract " + reverted.contract() + ", which was asked");

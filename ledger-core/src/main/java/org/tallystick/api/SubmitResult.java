@@ -20,7 +20,7 @@ public sealed interface SubmitResult {
     record Dropped(Hash transactionId, String reason) implements SubmitResult {}
 
     /**
-     * The outcome is unknown: the transaction may or may not become final. Ask {@link Ledger#status}, or submit the same
+     * The outcome is unknown: the transaction may or may not become final. Ask {@link LedgerChain#status}, or submit the same
      * transaction again.
      *
      * @param transactionId its id

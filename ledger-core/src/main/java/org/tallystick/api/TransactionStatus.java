@@ -16,7 +16,7 @@ public sealed interface TransactionStatus {
     /**
      * This node does not know it. Until the chain's head is later than its valid-until time, it can become final through
      * another node. It may also be in a final block that this node does not keep ({@link Retention}); then {@link
-     * Ledger#nextSequence} is above its sequence number.
+     * LedgerState#nextSequence} is above its sequence number.
      */
     record Unknown() implements TransactionStatus {}
 }

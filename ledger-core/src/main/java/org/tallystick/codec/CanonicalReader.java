@@ -81,7 +81,7 @@ public final class CanonicalReader {
     }
 
     /** Continues with another string of bytes, from its beginning. */
-    void restart(Bytes bytes) {
+    public void restart(Bytes bytes) {
         source = bytes;
         position = 0;
     }
@@ -168,7 +168,7 @@ public final class CanonicalReader {
     }
 
     /** Thirty-two bytes, which are likely to be a known hash. */
-    Hash hash(String what, Hash likely) throws MalformedException {
+    public Hash hash(String what, Hash likely) throws MalformedException {
         need(Hash.SIZE, what);
         Hash hash = source.hasAt(position, likely) ? likely : Hash.of(source, position);
         position += Hash.SIZE;
@@ -212,7 +212,7 @@ public final class CanonicalReader {
     }
 
     /** The same, when it is likely to equal known bytes. */
-    Bytes bytes16(String what, int max, Bytes likely) throws MalformedException {
+    public Bytes bytes16(String what, int max, Bytes likely) throws MalformedException {
         int size = likely.size();
         if (size <= max && remaining() >= 2 + size && peekU16() == size && source.hasAt(position + 2, likely)) {
             position += 2 + size;
@@ -227,7 +227,7 @@ public final class CanonicalReader {
     }
 
     /** The text that bytes are in well-formed UTF-8. */
-    static String text(String what, Bytes utf8) throws MalformedException {
+    public static String text(String what, Bytes utf8) throws MalformedException {
         if (isAscii(utf8)) {
             return utf8.toUtf8();
         }
@@ -274,7 +274,7 @@ public final class CanonicalReader {
     }
 
     /** Steps over bytes that are read in another way, and returns where they begin. */
-    int skip(String what, int length) throws MalformedException {
+    public int skip(String what, int length) throws MalformedException {
         need(length, what);
         int from = position;
         position += length;

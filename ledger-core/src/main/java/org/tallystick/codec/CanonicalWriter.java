@@ -98,13 +98,13 @@ public final class CanonicalWriter {
     }
 
     /** Leaves room for a four-byte length of what is written next; returns where, for {@link #end32}. */
-    int begin32() {
+    public int begin32() {
         u32(0);
         return size;
     }
 
     /** Writes the length of what has been written since {@link #begin32}. */
-    void end32(int begin) {
+    public void end32(int begin) {
         int length = size - begin;
         size = begin - 4;
         u32(length);

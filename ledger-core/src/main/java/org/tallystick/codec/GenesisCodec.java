@@ -3,6 +3,8 @@ package org.tallystick.codec;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.GovernanceCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.TransactionEncoder;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
@@ -19,22 +21,16 @@ public final class TransactionCodec {
     /** The most bytes that any ledger can allow a signed transaction; a ledger's parameters set a lower bound. */
     public static final int MAX_BYTES = 32 << 20;
 
-    static final int VERSION = 1;
-
     private TransactionCodec() {}
 
     /** The id of a transaction: SHA-256 of the ASCII text {@code "tallystick/txid "} and the encoded body. */
     public static Hash id(Transaction body) {
-        CanonicalWriter out = new CanonicalWriter(estimate(body));
-        writeBody(body, out);
-        return TransactionDecoder.id(out);
+        return TransactionEncoder.id(body);
     }
 
     /** The bytes of a body, which its signatures follow in a signed transaction. */
     public static Bytes encodeBody(Transaction body) {
-        CanonicalWriter out = new CanonicalWriter(estimate(body));
-        writeBody(body, out);
-        return out.toBytes();
+        return TransactionEncoder.body(body).toBytes();
     }
 
     /**
@@ -42,24 +38,13 @@ public final class TransactionCodec {
      *
      * @throws IllegalArgumentException when the encoding would exceed {@link #MAX_BYTES}
      */
-    public static EncodedTransaction encode(SignedTransaction transaction) {
-        CanonicalWriter out = new CanonicalWriter(estimate(transaction.body()));
-        writeBody(transaction.body(), out);
-        int bodySize = out.size();
-        out.u8(transaction.witnesses().size());
-        for (TransactionSignature witness : transaction.witnesses()) {
-            out.publicKey(witness.key()).raw(witness.signature());
-        }
-        if (out.size() > MAX_BYTES) {
-            throw new IllegalArgumentException(
-                    "a transaction has at most " + MAX_BYTES + " encoded bytes, not " + out.size());
-        }
-        return new TransactionDecoder().withHashes(transaction, out.toBytes(), bodySize, null);
+    public static Bytes encode(SignedTransaction transaction) {
+        return EncodedTransaction.of(transaction).bytes();
     }
 
     /** Decodes a transaction that fills the input exactly. The signatures are not verified here. */
-    public static EncodedTransaction decode(Bytes encoded) throws MalformedException {
-        return new TransactionDecoder().decode(encoded);
+    public static SignedTransaction decode(Bytes encoded) throws MalformedException {
+        return EncodedTransaction.decode(encoded).transaction();
     }
 
     /** The message that each key of a transaction signs. */
@@ -80,23 +65,5 @@ public final class TransactionCodec {
         }
         witnesses.sort(Comparator.comparing(TransactionSignature::key));
         return new SignedTransaction(body, witnesses);
-    }
-
-    private static void writeBody(Transaction body, CanonicalWriter out) {
-        out.u8(VERSION)
-                .hash(body.chainId())
-                .hash(body.sender().hash())
-                .u16(body.lane())
-                .u64(body.sequence())
-                .u64(body.validUntil())
-                .text(body.contract().name())
-                .bytes32(body.call())
-                .u64(body.resourceLimit())
-                .u8(body.attachments().size());
-        body.attachments().forEach(out::hash);
-    }
-
-    private static int estimate(Transaction body) {
-        return 320 + body.call().size() + Hash.SIZE * body.attachments().size();
     }
 }

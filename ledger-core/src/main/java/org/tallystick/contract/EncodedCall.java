@@ -20,7 +20,7 @@ public record EncodedCall(
     }
 
     /** A call of a contract that is written with records. */
-    public static EncodedCall of(ContractRecords contract, Call<?> call) {
+    public static EncodedCall of(ContractCodec contract, Call<?> call) {
         return new EncodedCall(contract.id().name(), contract.encode(call));
     }
 }

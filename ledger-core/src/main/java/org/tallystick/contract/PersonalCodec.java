@@ -9,13 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
-import org.tallystick.schema.Binding;
 import org.tallystick.schema.FieldType;
-import org.tallystick.schema.ValueCodec;
 import org.tallystick.schema.ValueJson;
 
 /** Turns a {@link Personal} record into its fields and back. Those that are no {@link Blob} are JSON, so any reader can show them. */
@@ -107,7 +108,7 @@ public final class PersonalCodec {
                         ? part.content()
                         : field.typed()
                                 .decode(field.generic()
-                                        .encode(ValueJson.read(field.type(), JsonText.parse(part.bytes()))));
+                                        .encode(JsonValueReader.read(field.type(), JsonText.parse(part.bytes()))));
             }
             Constructor<?> make = type.getDeclaredConstructor(
                     components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));

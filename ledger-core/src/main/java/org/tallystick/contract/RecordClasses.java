@@ -22,6 +22,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -30,11 +32,9 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
-import org.tallystick.schema.Binding;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.ValueCodec;
 
 /** Reads the types of a contract from its Java records, and connects the two. For one thread until it is complete. */
 final class RecordClasses implements Binding {

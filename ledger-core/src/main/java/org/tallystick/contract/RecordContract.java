@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -13,7 +14,6 @@ import org.tallystick.model.ContractRef;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.ValueCodec;
 
 /**
  * A contract that is written with records: those that can be called, asked and announced are nested in its class, and its
@@ -27,7 +27,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     private final Map<Class<?>, Rule<Object, Object>> rules = new HashMap<>();
     private final Map<Class<?>, Answer<Object, Object>> answers = new HashMap<>();
     private final List<ContractSchema.Table> tables = new ArrayList<>();
-    private volatile ContractRecords records;
+    private volatile ContractCodec records;
 
     /** Executes a call. */
     @FunctionalInterface
@@ -59,7 +59,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     protected RecordContract(String id, int version) {
         this.id = new ContractId(id);
         this.version = version;
-        ContractRecords.declared(getClass())
+        ContractCodec.declared(getClass())
                 .filter(type -> Event.class.isAssignableFrom(type) || Reason.class.isAssignableFrom(type))
                 .forEach(type -> classes.record(type, true)); // so that an impossible one is refused here
     }
@@ -165,12 +165,12 @@ public abstract class RecordContract implements Contract<Call<?>> {
      *
      * @throws IllegalArgumentException when the contract is impossible, with the field and the limit
      */
-    public final ContractRecords records() {
-        ContractRecords made = records;
+    public final ContractCodec codec() {
+        ContractCodec made = records;
         if (made == null) {
             synchronized (this) {
                 made = records == null
-                        ? new ContractRecords(this, classes, rules.keySet(), answers.keySet(), tables)
+                        ? new ContractCodec(this, classes, rules.keySet(), answers.keySet(), tables)
                         : records;
                 records = made;
             }
@@ -190,7 +190,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
 
     @Override
     public final ContractRef ref() {
-        return records().ref();
+        return codec().ref();
     }
 
     @Override
@@ -201,7 +201,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @Override
     public final Call<?> decode(Bytes call) throws ContractRevert {
         try {
-            return records().call(call);
+            return codec().call(call);
         } catch (MalformedException e) {
             throw new ContractRevert("malformed-call", e.getMessage());
         }
@@ -210,18 +210,18 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @Override
     public final Bytes execute(Call<?> call, CallContext context) throws ContractRevert {
         Rule<Object, Object> rule = rules.get(call.getClass());
-        return records().encodeAnswer(call, reverting(() -> rule.apply(call, context)));
+        return codec().encodeAnswer(call, reverting(() -> rule.apply(call, context)));
     }
 
     @Override
     public final Bytes query(Bytes request, StateReader state) throws ContractRevert {
         Query<?> query;
         try {
-            query = records().query(request);
+            query = codec().query(request);
         } catch (MalformedException e) {
             throw new ContractRevert("malformed-query", e.getMessage());
         }
-        return records().encodeAnswer(query, answer(query, state));
+        return codec().encodeAnswer(query, answer(query, state));
     }
 
     /** Answers a query without encoding it. */
@@ -239,12 +239,12 @@ public abstract class RecordContract implements Contract<Call<?>> {
         try {
             return step.run();
         } catch (ContractRevert e) {
-            throw e.contract().isPresent() ? e : records().encode(e);
+            throw e.contract().isPresent() ? e : codec().encode(e);
         } catch (Amount.OutOfRangeException e) {
             Reason reason = e.isBelowZero()
                     ? new AmountBelowZero(e.first(), e.second())
                     : new AmountTooLarge(e.first(), e.second());
-            throw records().encode(new ContractRevert(reason));
+            throw codec().encode(new ContractRevert(reason));
         }
     }
 }

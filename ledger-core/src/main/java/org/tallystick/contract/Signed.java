@@ -9,7 +9,7 @@ import org.tallystick.model.MaxItems;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * A statement with its signatures, as a field of a call. {@link ContractRecords#sign} makes one, without a node, and
+ * A statement with its signatures, as a field of a call. {@link ContractCodec#sign} makes one, without a node, and
  * {@link CallContext#accept} checks it.
  *
  * @param ledger the chain id of the ledger that it is for

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
-import org.tallystick.schema.ValueCodec;
 
 /**
  * A table of a contract: values by key, in the ledger's state. Made by {@link RecordContract#table}. Immutable; the entries

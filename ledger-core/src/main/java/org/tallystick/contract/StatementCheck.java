@@ -12,7 +12,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
 /** Decides whether a signed statement counts for a call. */
-record StatementCheck(Signed<?> signed, ContractRecords records, CallContext context) {
+record StatementCheck(Signed<?> signed, ContractCodec records, CallContext context) {
     void accept() throws ContractRevert {
         Statement statement = signed.statement();
         require(signed.ledger().equals(context.chainId()), Cause.OTHER_LEDGER);

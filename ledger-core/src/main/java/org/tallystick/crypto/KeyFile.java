@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.KeyFileException.Kind;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 /**
  * Stores named private keys in a PKCS #12 file, encrypted with a passphrase, that only its owner may read or write. A file

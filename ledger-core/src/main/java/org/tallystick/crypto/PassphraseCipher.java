@@ -20,6 +20,7 @@ import org.bouncycastle.asn1.pkcs.PBES2Parameters;
 import org.bouncycastle.asn1.pkcs.PBKDF2Params;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.tallystick.internal.crypto.JdkProvider;
 
 /**
  * Encrypts with a passphrase as PKCS #5 says (RFC 8018, PBES2): PBKDF2 with HMAC-SHA-256 over the passphrase in UTF-8,

@@ -3,6 +3,7 @@ package org.tallystick.crypto;
 import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

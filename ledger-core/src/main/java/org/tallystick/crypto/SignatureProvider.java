@@ -1,5 +1,6 @@
 package org.tallystick.crypto;
 
+import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.LedgerException;
 
 /** The implementation that verifies and makes signatures. Results are identical; only the speed differs. */

@@ -1,6 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
+import org.tallystick.internal.text.TextBounds;
 
 /**
  * An event that a contract emitted; part of the receipt, so it is attested by the block.

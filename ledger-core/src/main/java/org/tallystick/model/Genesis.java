@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.internal.text.TextBounds;
 
 /**
  * The genesis of a ledger. The hash of its canonical binary form is the chain id.

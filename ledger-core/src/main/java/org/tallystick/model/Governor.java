@@ -1,6 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
+import org.tallystick.internal.text.Names;
 
 /**
  * An organisation that decides on changes of validators and parameters, together with others.

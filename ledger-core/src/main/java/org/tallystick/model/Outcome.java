@@ -1,6 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
+import org.tallystick.internal.text.TextBounds;
 
 /** The outcome of an executed transaction. Its sequence number is used up in every case. */
 public sealed interface Outcome {

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.tallystick.internal.text.Names;
 
 /**
  * The validators of one epoch, in the order in which they lead.

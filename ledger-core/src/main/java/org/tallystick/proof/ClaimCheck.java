@@ -1,12 +1,13 @@
 package org.tallystick.proof;
 
-import org.tallystick.codec.ReceiptCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.crypto.KeyProofs;
-import org.tallystick.crypto.MerkleProofs;
-import org.tallystick.crypto.MerkleTree;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.crypto.KeyProofs;
+import org.tallystick.internal.crypto.MerkleProofs;
+import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
@@ -35,7 +36,7 @@ final class ClaimCheck {
         if (claim instanceof Claim.Included included) {
             require(
                     MerkleProofs.verifyInclusion(
-                            TransactionCodec.encode(included.transaction()).leaf(),
+                            EncodedTransaction.of(included.transaction()).leaf(),
                             included.index(),
                             header.transactionCount(),
                             included.path(),

@@ -3,9 +3,9 @@ package org.tallystick.proof;
 import java.util.List;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Deposit;
-import org.tallystick.crypto.MerkleProofs;
-import org.tallystick.crypto.MerkleTree;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.crypto.MerkleProofs;
+import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -34,7 +34,7 @@ public final class ErasureReceipts {
 
     /** The numbers of the erasure orders that a verified proof shows, or shows to be absent; each once. */
     public static List<Long> ordersIn(VerificationResult.Verified verified) {
-        SchemaDecoder decoder = new SchemaDecoder(REGISTER.records().schema());
+        SchemaDecoder decoder = new SchemaDecoder(REGISTER.codec().schema());
         return verified.proof().claims().stream()
                 .flatMap(claim -> orderOf(claim, decoder).stream())
                 .distinct()

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.codec.KeyProofCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.codec.ReceiptCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.KeyProofCodec;
+import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -99,7 +100,7 @@ final class ProofCodec {
     private static void write(CanonicalWriter out, Claim claim) {
         if (claim instanceof Claim.Included included) {
             out.u8(INCLUDED).u32(included.index());
-            out.bytes32(TransactionCodec.encode(included.transaction()).bytes());
+            out.bytes32(EncodedTransaction.of(included.transaction()).bytes());
             writePath(out, included.path());
         } else if (claim instanceof Claim.Ended ended) {
             out.u8(ENDED).bytes32(ReceiptCodec.encode(ended.receipt()));
@@ -123,7 +124,7 @@ final class ProofCodec {
             case INCLUDED ->
                 new Claim.Included(
                         in.u32("place of the transaction", Integer.MAX_VALUE),
-                        TransactionCodec.decode(in.bytes32("transaction", TransactionCodec.MAX_BYTES))
+                        EncodedTransaction.decode(in.bytes32("transaction", TransactionCodec.MAX_BYTES))
                                 .transaction(),
                         readPath(in));
             case ENDED ->

@@ -52,7 +52,7 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
     @Override
     public <R> R query(Query<R> query) throws ContractRevert {
         for (RecordContract other : others) {
-            if (other.records().types().contains(query.getClass())) {
+            if (other.codec().types().contains(query.getClass())) {
                 return other.answer(query, new ProvenState(proof, other.id(), others));
             }
         }

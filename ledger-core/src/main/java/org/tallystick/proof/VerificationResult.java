@@ -48,8 +48,8 @@ public sealed interface VerificationResult {
                         && included.transaction().body().contract().equals(contract.id())
                         && hasSucceeded(
                                 TransactionCodec.id(included.transaction().body()))) {
-                    return Optional.of(contract.records()
-                            .call(included.transaction().body().call()));
+                    return Optional.of(
+                            contract.codec().call(included.transaction().body().call()));
                 }
             }
             return Optional.empty();

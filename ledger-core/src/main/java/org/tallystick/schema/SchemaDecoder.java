@@ -7,6 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Outcome;

@@ -44,7 +44,11 @@ class LedgerBuilderTest {
                     .get(20, TimeUnit.SECONDS)
                     .resultOrThrow();
             assertThat(ledger.head().timestamp()).isEqualTo(NOW);
-            assertThat(ledger.block(1).get(20, TimeUnit.SECONDS).orElseThrow().timestamp())
+            assertThat(ledger.chain()
+                            .block(1)
+                            .get(20, TimeUnit.SECONDS)
+                            .orElseThrow()
+                            .timestamp())
                     .isEqualTo(NOW);
         }
     }

@@ -5,8 +5,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EncodedReceipts;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.testkit.CanonicalForm;
@@ -16,7 +21,7 @@ import org.tallystick.testkit.RunLength;
 
 /** Every encoding is canonical: it round-trips, and nothing else that a decoder accepts is another form of a value. */
 class CanonicalFormsTest {
-    private static final ContractRecords TOKEN = new TokenContract().records();
+    private static final ContractCodec TOKEN = new TokenContract().codec();
     private static final int SEEDS = RunLength.of(2, 12);
 
     @TestFactory
@@ -26,12 +31,12 @@ class CanonicalFormsTest {
                 test("header", new CanonicalForm<>(HeaderCodec::encode, HeaderCodec::decode), Generators::header),
                 test(
                         "transaction",
-                        new CanonicalForm<>(EncodedTransaction::bytes, TransactionCodec::decode),
-                        make -> TransactionCodec.encode(make.signedTransaction())),
+                        new CanonicalForm<>(EncodedTransaction::bytes, EncodedTransaction::decode),
+                        make -> EncodedTransaction.of(make.signedTransaction())),
                 test(
                         "block body",
                         new CanonicalForm<>(BlockCodec::encodeBody, bytes -> BlockCodec.decodeBody(bytes, 10, 1 << 20)),
-                        make -> make.list(3, () -> TransactionCodec.encode(make.signedTransaction()))),
+                        make -> make.list(3, () -> EncodedTransaction.of(make.signedTransaction()))),
                 test("receipt", new CanonicalForm<>(ReceiptCodec::encode, ReceiptCodec::decode), Generators::receipt),
                 test(
                         "receipts",

@@ -19,6 +19,13 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SigningDomain;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EncodedReceipts;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;
@@ -42,11 +49,9 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.schema.Binding;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.ValueCodec;
 import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.TokenCalls;
 
@@ -102,7 +107,7 @@ class GoldenFormatsTest {
         actual.put("token.call.transfer", call);
         actual.put(
                 "token.query.balance",
-                new TokenContract().records().encode(new TokenContract.BalanceOf(asset, accountB)));
+                new TokenContract().codec().encode(new TokenContract.BalanceOf(asset, accountB)));
 
         ContractBench bench = new ContractBench(new TokenContract());
         bench.call(accountA, TokenCalls.issue("EUR", accountB, 1000));
@@ -135,7 +140,7 @@ class GoldenFormatsTest {
         Transaction body = new Transaction(
                 fill(1), accountA, 3, sequence, TIME + 60_000, TokenContract.ID, call, 10_000, attachments);
         SignedTransaction signed = TransactionCodec.sign(body, keys);
-        return TransactionCodec.encode(signed);
+        return EncodedTransaction.of(signed);
     }
 
     private void receipts() {

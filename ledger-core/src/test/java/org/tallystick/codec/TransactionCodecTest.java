@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.crypto.Ed25519Verifier;
-import org.tallystick.crypto.MerkleTree;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.TransactionDecoder;
+import org.tallystick.internal.crypto.Ed25519Verifier;
+import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
@@ -27,8 +29,8 @@ class TransactionCodecTest {
     @Test
     void signaturesChangeTheLeafButNotTheId() {
         Transaction body = make.transaction();
-        EncodedTransaction first = TransactionCodec.encode(TransactionCodec.sign(body, List.of(make.privateKey())));
-        EncodedTransaction second = TransactionCodec.encode(TransactionCodec.sign(body, List.of(make.privateKey())));
+        EncodedTransaction first = EncodedTransaction.of(TransactionCodec.sign(body, List.of(make.privateKey())));
+        EncodedTransaction second = EncodedTransaction.of(TransactionCodec.sign(body, List.of(make.privateKey())));
         assertThat(first.id()).isEqualTo(second.id()).isEqualTo(TransactionCodec.id(body));
         assertThat(first.leaf()).isNotEqualTo(second.leaf()).isEqualTo(MerkleTree.leafHash(first.bytes()));
     }
@@ -36,13 +38,13 @@ class TransactionCodecTest {
     @Test
     void decodingGivesTheHashesThatEncodingGave() throws MalformedException {
         for (int i = 0; i < 100; i++) {
-            EncodedTransaction encoded = TransactionCodec.encode(make.signedTransaction());
-            assertThat(TransactionCodec.decode(encoded.bytes())).isEqualTo(encoded);
+            EncodedTransaction encoded = EncodedTransaction.of(make.signedTransaction());
+            assertThat(EncodedTransaction.decode(encoded.bytes())).isEqualTo(encoded);
 
             byte[] within = new byte[encoded.size() + 20];
             encoded.bytes().copyTo(within, 7);
             Bytes slice = Bytes.wrap(within).slice(7, encoded.size());
-            assertThat(TransactionCodec.decode(slice)).isEqualTo(encoded);
+            assertThat(EncodedTransaction.decode(slice)).isEqualTo(encoded);
         }
     }
 
@@ -50,7 +52,7 @@ class TransactionCodecTest {
     void decoderForgetsNothingThatDiffersBetweenNeighbours() throws MalformedException {
         TransactionDecoder decoder = new TransactionDecoder();
         for (int i = 0; i < 200; i++) {
-            EncodedTransaction encoded = TransactionCodec.encode(make.signedTransaction());
+            EncodedTransaction encoded = EncodedTransaction.of(make.signedTransaction());
             assertThat(decoder.decode(encoded.bytes())).isEqualTo(encoded);
             Bytes longer = Bytes.wrap(Arrays.copyOf(encoded.bytes().toArray(), encoded.size() + 1));
             assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> decoder.decode(longer));
@@ -87,7 +89,7 @@ class TransactionCodecTest {
 
     @Test
     void refusalsSayWhatIsWrong() {
-        EncodedTransaction good = TransactionCodec.encode(
+        EncodedTransaction good = EncodedTransaction.of(
                 TransactionCodec.sign(make.transaction(), List.of(make.privateKey(), make.privateKey())));
         byte[] bytes = good.bytes().toArray();
         assertRefused(with(bytes, 0, 2), "transaction version 2 is not known");
@@ -106,7 +108,7 @@ class TransactionCodecTest {
         byte[] array = large.toArray();
         assertRefused(array, "a transaction has at most 33554432 bytes, not 33554433");
 
-        byte[] claim = TransactionCodec.encode(make.signedTransaction()).bytes().toArray();
+        byte[] claim = EncodedTransaction.of(make.signedTransaction()).bytes().toArray();
         int nameLength = claim[CONTRACT_AT - 1];
         int callLengthAt = CONTRACT_AT + nameLength;
         claim[callLengthAt] = 0x01;
@@ -129,7 +131,7 @@ class TransactionCodecTest {
 
     private static void assertRefused(byte[] bytes, String message) {
         assertThatExceptionOfType(MalformedException.class)
-                .isThrownBy(() -> TransactionCodec.decode(Bytes.wrap(bytes)))
+                .isThrownBy(() -> EncodedTransaction.decode(Bytes.wrap(bytes)))
                 .withMessageContaining(message);
     }
 }

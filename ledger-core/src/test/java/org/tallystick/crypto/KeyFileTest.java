@@ -27,6 +27,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.KeyFileException.Kind;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 

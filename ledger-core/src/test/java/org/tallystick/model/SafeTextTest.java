@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
@@ -84,10 +84,10 @@ class SafeTextTest {
     @Test
     void aTextInARecordPassesNeitherForFieldsNorForItsSentence() throws MalformedException {
         AccessContract access = new AccessContract();
-        ContractSchema schema = access.records().schema();
+        ContractSchema schema = access.codec().schema();
         Call<?> call = new AccessContract.Revoke(
                 new AccessContract.Holder("x, scope=y\n", new AccountId(Hash.ZERO), "a\". Done"));
-        RecordValue value = new SchemaDecoder(schema).call(access.records().encode(call));
+        RecordValue value = new SchemaDecoder(schema).call(access.codec().encode(call));
 
         assertThat(value.toString()).contains("role=\"x, scope=y\\u000a\", account=");
         assertThat(schema.describe(value, "en"))

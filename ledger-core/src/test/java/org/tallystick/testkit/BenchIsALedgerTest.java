@@ -85,6 +85,6 @@ class BenchIsALedgerTest {
 
     private Bytes noteCall() {
         Notes.Key key = new Notes.Key("o" + random.nextInt(4), random.nextInt(60));
-        return notes.records().encode(random.nextInt(3) > 0 ? new Notes.Put(key, 1) : new Notes.Remove(key));
+        return notes.codec().encode(random.nextInt(3) > 0 ? new Notes.Put(key, 1) : new Notes.Remove(key));
     }
 }

@@ -18,9 +18,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.crypto.JdkProvider;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.crypto.SelfSignedCertificate;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.transport.TransportException;
 

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
-import org.tallystick.spi.runtime.SystemRuntime;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.testkit.net.TestNode;
 

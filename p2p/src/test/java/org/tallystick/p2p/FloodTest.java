@@ -20,7 +20,7 @@ import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.crypto.SelfSignedCertificate;
+import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
 /** Strangers open connections without end; a validator that restarts is back at once all the same. */

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.crypto.SelfSignedCertificate;
+import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.Hash;
 import org.tallystick.p2p.wire.Wire;
 

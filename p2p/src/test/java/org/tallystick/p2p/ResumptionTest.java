@@ -13,7 +13,7 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.crypto.SelfSignedCertificate;
+import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
 /** Only the private key proves an id, in each handshake; what an earlier connection left behind does not. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.crypto.SelfSignedCertificate;
+import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
 /** What does not speak the protocol is cut off, costs little, and disturbs nobody. */

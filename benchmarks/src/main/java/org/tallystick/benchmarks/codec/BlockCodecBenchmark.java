@@ -15,10 +15,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Transfers;
-import org.tallystick.codec.BlockCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

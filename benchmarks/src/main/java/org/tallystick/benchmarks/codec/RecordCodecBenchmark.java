@@ -13,7 +13,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.Transfer;
 import org.tallystick.crypto.Sha256;
@@ -31,7 +31,7 @@ import org.tallystick.model.Bytes;
 public class RecordCodecBenchmark {
     private static final int MAX_MEMO = 1024;
 
-    private final ContractRecords records = new TokenContract().records();
+    private final ContractCodec records = new TokenContract().codec();
     private final Transfer transfer = new Transfer(
             Sha256.hash(Bytes.utf8("asset")),
             new AccountId(Sha256.hash(Bytes.utf8("account"))),

@@ -14,10 +14,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Transfers;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -54,13 +53,13 @@ public class TransactionCodecBenchmark {
     /** Encodes a transaction. */
     @Benchmark
     public EncodedTransaction encode() {
-        return TransactionCodec.encode(transaction.transaction());
+        return EncodedTransaction.of(transaction.transaction());
     }
 
     /** Decodes one. */
     @Benchmark
     public EncodedTransaction decode() throws MalformedException {
-        return TransactionCodec.decode(transaction.bytes());
+        return EncodedTransaction.decode(transaction.bytes());
     }
 
     /** Rejects one that is followed by a byte too many, which is found last. */
@@ -77,7 +76,7 @@ public class TransactionCodecBenchmark {
 
     private static boolean isRefused(Bytes encoded) {
         try {
-            TransactionCodec.decode(encoded);
+            EncodedTransaction.decode(encoded);
             throw new IllegalStateException("it was not rejected");
         } catch (MalformedException e) {
             return true;

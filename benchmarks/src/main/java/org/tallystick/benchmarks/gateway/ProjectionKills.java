@@ -122,7 +122,7 @@ final class ProjectionKills implements Callable<Integer> {
             });
         }
         List<String> transfers = LongStream.rangeClosed(1, ledger.head().height())
-                .mapToObj(height -> ledger.block(height).join().orElseThrow())
+                .mapToObj(height -> ledger.chain().block(height).join().orElseThrow())
                 .flatMap(block -> block.receipts().stream())
                 .filter(receipt -> receipt.events().get(0).name().equals("Transferred"))
                 .map(receipt -> receipt.transactionId().toHex())

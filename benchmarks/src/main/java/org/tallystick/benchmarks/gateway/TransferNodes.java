@@ -24,13 +24,12 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerService;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -42,6 +41,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -101,7 +101,7 @@ final class TransferNodes implements AutoCloseable {
             nodes.add(ledger);
             peers.add(new InetSocketAddress(
                     InetAddress.getLoopbackAddress(),
-                    Integer.parseInt(ledger.listenAddress().split(":")[1])));
+                    Integer.parseInt(ledger.operations().listenAddress().split(":")[1])));
         }
         first = nodes.get(0);
         first.ready().join();
@@ -181,11 +181,12 @@ final class TransferNodes implements AutoCloseable {
         String token = ReaderStatement.sign(
                         first.chainId(), gateway, payees.get(0), first.now().plusSeconds(500), keys.get(0))
                 .token();
-        ContractRecords records = first.records(TokenContract.ID).orElseThrow();
+        ContractCodec records = first.state().codec(TokenContract.ID).orElseThrow();
         return RawHttp.clients(CLIENTS, (index, on) -> {
             try (RawHttp http = new RawHttp(gateway, 1)) {
-                for (long sequence =
-                                first.nextSequence(payees.get(index), 1_000).join();
+                for (long sequence = first.state()
+                                .nextSequence(payees.get(index), 1_000)
+                                .join();
                         on.getAsBoolean();
                         sequence++) {
                     Transaction body = Transaction.builder(first.chainId(), payees.get(index))

@@ -17,8 +17,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
-import org.tallystick.crypto.MerkleTree;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Transfers;
-import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;

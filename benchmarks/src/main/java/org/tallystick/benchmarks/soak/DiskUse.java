@@ -18,6 +18,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -163,7 +164,7 @@ final class DiskUse implements Callable<Integer> {
                 .call(TokenContract.ID, call)
                 .build();
         SignedTransaction signed = TransactionCodec.sign(body, List.of(unpredictable));
-        raw += TransactionCodec.encode(signed).bytes().size();
+        raw += EncodedTransaction.of(signed).bytes().size();
         return signed;
     }
 

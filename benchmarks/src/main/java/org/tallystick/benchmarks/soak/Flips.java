@@ -244,7 +244,7 @@ final class Flips implements Callable<Integer> {
                 && stalled.report() instanceof Health.StallReport.VotingSuspended;
         return health instanceof Health.Failed
                 || (node.head().equals(first.head())
-                        && node.peers().size() == NODES - 1
+                        && node.operations().peers().size() == NODES - 1
                         && (withheld || health.isRunning()));
     }
 

@@ -142,7 +142,7 @@ final class Joins implements Callable<Integer> {
                 Integer.toString(VALIDATORS),
                 Integer.toString(VALIDATORS),
                 Boolean.toString(byBlocks)));
-        nodes.forEach(node -> arguments.add(node.listenAddress()));
+        nodes.forEach(node -> arguments.add(node.operations().listenAddress()));
         return new Child(List.of("-Xmx" + heap, "-XX:+UseSerialGC"), JoiningNode.class, arguments, lines);
     }
 

@@ -83,7 +83,7 @@ record Members(int validators, int observers) {
     }
 
     static InetSocketAddress addressOf(Ledger node) {
-        return addressOf(node.listenAddress());
+        return addressOf(node.operations().listenAddress());
     }
 
     static InetSocketAddress addressOf(String text) {

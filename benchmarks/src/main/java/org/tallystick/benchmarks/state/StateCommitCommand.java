@@ -21,7 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.tallystick.codec.KeyProofCodec;
+import org.tallystick.internal.codec.KeyProofCodec;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;

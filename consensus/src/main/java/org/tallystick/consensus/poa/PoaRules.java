@@ -3,7 +3,7 @@ package org.tallystick.consensus.poa;
 import java.math.BigInteger;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.consensus.forkchoice.ForkRules;
+import org.tallystick.consensus.internal.forkchoice.ForkRules;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.BlockHeader;

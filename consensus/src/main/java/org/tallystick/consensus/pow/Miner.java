@@ -2,11 +2,11 @@ package org.tallystick.consensus.pow;
 
 import java.util.Optional;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.consensus.forkchoice.ForkContext;
-import org.tallystick.consensus.forkchoice.ForkTimers;
-import org.tallystick.consensus.forkchoice.ForkTree;
-import org.tallystick.consensus.forkchoice.Producer;
-import org.tallystick.consensus.forkchoice.SealedBlock;
+import org.tallystick.consensus.internal.forkchoice.ForkContext;
+import org.tallystick.consensus.internal.forkchoice.ForkTimers;
+import org.tallystick.consensus.internal.forkchoice.ForkTree;
+import org.tallystick.consensus.internal.forkchoice.Producer;
+import org.tallystick.consensus.internal.forkchoice.SealedBlock;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -1,9 +1,9 @@
 package org.tallystick.consensus.pow;
 
 import java.util.Optional;
-import org.tallystick.consensus.forkchoice.ForkContext;
-import org.tallystick.consensus.forkchoice.ForkProtocol;
-import org.tallystick.consensus.forkchoice.PathVerifier;
+import org.tallystick.consensus.internal.forkchoice.ForkContext;
+import org.tallystick.consensus.internal.forkchoice.ForkProtocol;
+import org.tallystick.consensus.internal.forkchoice.PathVerifier;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;

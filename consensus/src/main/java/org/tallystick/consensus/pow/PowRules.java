@@ -3,7 +3,7 @@ package org.tallystick.consensus.pow;
 import java.math.BigInteger;
 import java.util.Optional;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.consensus.forkchoice.ForkRules;
+import org.tallystick.consensus.internal.forkchoice.ForkRules;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.model.BlockHeader;

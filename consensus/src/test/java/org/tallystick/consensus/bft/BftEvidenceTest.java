@@ -3,8 +3,8 @@ package org.tallystick.consensus.bft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.codec.EvidenceCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.EvidenceCodec;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.ProposedBlock;

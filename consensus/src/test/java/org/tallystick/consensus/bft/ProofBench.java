@@ -4,21 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import org.tallystick.codec.BlockCodec;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.ConfigCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.codec.ReceiptCodec;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.KeyProofs;
-import org.tallystick.crypto.MerkleProofs;
-import org.tallystick.crypto.MerkleTree;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.crypto.KeyProofs;
+import org.tallystick.internal.crypto.MerkleProofs;
+import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -71,7 +70,7 @@ final class ProofBench {
         chainId = GenesisCodec.chainId(genesis);
         Generators generators = new Generators(9);
         for (int i = 0; i < 5; i++) {
-            transactions.add(TransactionCodec.encode(generators.trulySignedTransaction()));
+            transactions.add(EncodedTransaction.of(generators.trulySignedTransaction()));
         }
         for (long height = 0; height <= (long) epochs * BLOCKS_AN_EPOCH; height++) {
             headers.add(header(height));

@@ -49,7 +49,7 @@ public final class FourNodes implements AutoCloseable {
             InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             Ledger node = organisation.open(any, List.copyOf(addresses));
             nodes.add(node);
-            String port = node.listenAddress().replaceFirst(".*:", "");
+            String port = node.operations().listenAddress().replaceFirst(".*:", "");
             addresses.add(new InetSocketAddress(any.getAddress(), Integer.parseInt(port)));
         }
     }

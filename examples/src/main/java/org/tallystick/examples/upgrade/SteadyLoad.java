@@ -18,7 +18,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
@@ -54,7 +54,7 @@ final class SteadyLoad implements AutoCloseable {
             return;
         }
         Ledger node = anyNode.get();
-        ContractRecords records = node.records(call.getClass());
+        ContractCodec records = node.state().codec(call.getClass());
         Transaction body = Transaction.builder(node.chainId(), AccountCodec.idOf(key.publicKey()))
                 .place(place.lane(), place.sequence())
                 .validUntil(Instant.now().plusSeconds(60))

@@ -89,7 +89,7 @@ final class UpgradeCluster implements AutoCloseable {
                 number,
                 new InetSocketAddress(
                         InetAddress.getLoopbackAddress(),
-                        Integer.parseInt(node.listenAddress().replaceFirst(".*:", ""))));
+                        Integer.parseInt(node.operations().listenAddress().replaceFirst(".*:", ""))));
         nodes.put(number, node);
         return node;
     }

@@ -162,7 +162,7 @@ final class PlainWords {
     /** Reads the records of a contract with the schema that the genesis has. */
     private Optional<SchemaDecoder> decoder(String contract) {
         if (contract.equals(TokenContract.ID.name())) {
-            return Optional.of(new SchemaDecoder(new TokenContract().records().schema()));
+            return Optional.of(new SchemaDecoder(new TokenContract().codec().schema()));
         }
         return genesis.contracts().stream()
                 .filter(listed ->

@@ -62,7 +62,7 @@ class BadHoldersIT extends Holders {
         assertThatThrownBy(() -> call(COURT, new Confirm(0))).hasMessageContaining("Only a holder");
         nodes[NEIGHBOUR].close();
         nodes[ARCHIVE].close();
-        until(() -> nodes[TOWN].peers().isEmpty());
+        until(() -> nodes[TOWN].operations().peers().isEmpty());
         assertThatThrownBy(() -> claim(0)).hasMessageContaining("too few holders");
     }
 

@@ -177,7 +177,8 @@ public abstract class Holders {
         open(ARCHIVE);
         until(() -> Stream.of(nodes)
                 .limit(3)
-                .allMatch(node -> node.peers().size() == 2 && node.head().height() >= height));
+                .allMatch(node ->
+                        node.operations().peers().size() == 2 && node.head().height() >= height));
         until(() -> Stream.of(nodes)
                 .limit(3)
                 .allMatch(node ->
@@ -273,7 +274,8 @@ public abstract class Holders {
         long height = nodes[TOWN].head().height();
         open(AUDITOR);
         until(() -> nodes[AUDITOR].head().height() >= height
-                && nodes[AUDITOR].peers().size() == nodes[TOWN].peers().size());
+                && nodes[AUDITOR].operations().peers().size()
+                        == nodes[TOWN].operations().peers().size());
     }
 
     /** Opens the holders again, with their clocks ahead. */

@@ -117,8 +117,8 @@ class TrueReceiptsIT extends Holders {
         until(() -> nodes[TOWN].query(new RulesOf(fakes)).join().present().size() == 2);
         registerFakes(fakes, 20, TOWN, NEIGHBOUR);
         awaitHealth(TOWN, "lacks 20 of the attachments that it holds for neighbour");
-        until(() ->
-                nodes[NEIGHBOUR].peers().size() == 2 && nodes[ARCHIVE].peers().size() == 2);
+        until(() -> nodes[NEIGHBOUR].operations().peers().size() == 2
+                && nodes[ARCHIVE].operations().peers().size() == 2);
         Hash real = claim(0);
         until(() -> nodes[ARCHIVE].attachments().usage().unnamed() == 0);
         assertThat(nodes[ARCHIVE].attachments().usage().missing()).isLessThan(20);

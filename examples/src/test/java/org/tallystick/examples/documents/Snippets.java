@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.Announced;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.FinalEvent;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -63,7 +63,7 @@ abstract class Snippets {
     }
 
     Subscription follow(Ledger ledger) {
-        Subscription subscription = ledger.subscribe(ledger.head().height() + 1, block -> {
+        Subscription subscription = ledger.chain().subscribe(ledger.head().height() + 1, block -> {
             for (Receipt receipt : block.receipts()) {
                 for (ContractEvent event : receipt.events()) {
                     System.out.println(event.name());
@@ -73,7 +73,7 @@ abstract class Snippets {
         return subscription;
     }
 
-    void followEvents(Ledger ledger, Announced.Position from) {
+    void followEvents(Ledger ledger, FinalEvent.Position from) {
         ledger.subscribe(Guestbook.Written.class, from, written -> {
             System.out.println(written.event().number() + " at " + written.at());
         });

@@ -199,7 +199,7 @@ final class EmbeddedCluster implements AutoCloseable {
 
     Ledger start(int index, UnaryOperator<LedgerBuilder> change) {
         nodes[index] = change.apply(builder(index)).open();
-        String[] address = nodes[index].listenAddress().split(":");
+        String[] address = nodes[index].operations().listenAddress().split(":");
         addresses.add(new InetSocketAddress(address[0], Integer.parseInt(address[1])));
         return nodes[index];
     }

@@ -75,9 +75,9 @@ class EmbeddedClusterIT {
             await().atMost(Duration.ofSeconds(20))
                     .until(() ->
                             cluster.all().stream().allMatch(node -> node.head().height() >= height));
-            FinalBlock expected = cluster.node(0).block(height).get().orElseThrow();
+            FinalBlock expected = cluster.node(0).chain().block(height).get().orElseThrow();
             for (Ledger node : cluster.all()) {
-                FinalBlock block = node.block(height).get().orElseThrow();
+                FinalBlock block = node.chain().block(height).get().orElseThrow();
                 assertThat(block.hash()).isEqualTo(expected.hash());
                 assertThat(block.receipts()).isEqualTo(expected.receipts());
             }

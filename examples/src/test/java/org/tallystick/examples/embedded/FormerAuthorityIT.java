@@ -70,7 +70,8 @@ class FormerAuthorityIT {
     private static LedgerBuilder fresh(EmbeddedCluster cluster, int identity, Ledger... peers) {
         List<InetSocketAddress> addresses = Stream.of(peers)
                 .map(peer -> new InetSocketAddress(
-                        "127.0.0.1", Integer.parseInt(peer.listenAddress().split(":")[1])))
+                        "127.0.0.1",
+                        Integer.parseInt(peer.operations().listenAddress().split(":")[1])))
                 .toList();
         return cluster.builder(identity)
                 .storage(new InMemoryStorage())

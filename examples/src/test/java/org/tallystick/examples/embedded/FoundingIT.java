@@ -113,7 +113,7 @@ class FoundingIT {
     }
 
     private static InetSocketAddress address(Ledger node) {
-        String[] parts = node.listenAddress().split(":");
+        String[] parts = node.operations().listenAddress().split(":");
         return new InetSocketAddress(parts[0], Integer.parseInt(parts[1]));
     }
 }

@@ -33,6 +33,7 @@ import org.tallystick.api.CallResult;
 import org.tallystick.api.Health;
 import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerChain;
 import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
@@ -368,7 +369,8 @@ class GovernedLedgerIT {
                 .hasMessageContaining("must first remove the validator");
 
         gatekeeper.call(new MembersContract.RemoveOrganisation("delft")).get().resultOrThrow();
-        await().atMost(Duration.ofSeconds(8)).until(() -> delft.peers().isEmpty());
+        await().atMost(Duration.ofSeconds(8))
+                .until(() -> delft.operations().peers().isEmpty());
         call(gatekeeper, new MembersContract.AdmitOrganisation("delft"));
         assertThat(rejection(clerk)).contains(Rejection.Reason.NOT_ADMITTED);
         assertThat(delft.head().height())
@@ -398,9 +400,9 @@ class GovernedLedgerIT {
                 .call(TokenContract.ID, TokenCalls.issue("EUR", alice.id(), 1))
                 .build();
         CompletableFuture<SubmitResult> pending = ledger.submit(TransactionCodec.sign(early, List.of(key)));
-        await().atMost(PATIENCE)
-                .until(() ->
-                        cluster.node(0).status(TransactionCodec.id(early)).get() instanceof TransactionStatus.Pending);
+        LedgerChain chain = cluster.node(0).chain();
+        Hash earlyId = TransactionCodec.id(early);
+        await().atMost(PATIENCE).until(() -> chain.status(earlyId).get() instanceof TransactionStatus.Pending);
         delegate.call(new AccountsContract.Complete(alice.id(), newKeys)).get().resultOrThrow();
         AccountClient again = ledger.account(alice.id(), List.of(newKey));
 
@@ -427,7 +429,9 @@ class GovernedLedgerIT {
         call(town, new Issue(new Owner(SCHEME, Hash.ZERO), card, all));
         Consent consent =
                 new Consent(new Purchase(SCHEME, shop.id(), new Product("bicycle"), Amount.of(9_000), true), 1, end);
-        assertThat(call(shop, new Pay(ledger.records(Consent.class).sign(ledger.chainId(), consent, card, phone))))
+        assertThat(call(
+                        shop,
+                        new Pay(ledger.state().codec(Consent.class).sign(ledger.chainId(), consent, card, phone))))
                 .isEqualTo(Booking.RESERVED);
         return new PaymentId(card, 1);
     }

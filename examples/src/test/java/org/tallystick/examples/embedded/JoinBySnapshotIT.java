@@ -59,16 +59,16 @@ class JoinBySnapshotIT {
             }
             long before = cluster.node(0).head().height();
             Ledger joined = cluster.start(4, builder -> builder.snapshotSyncAbove(3));
-            Subscription early = joined.subscribe(0, block -> {});
+            Subscription early = joined.chain().subscribe(0, block -> {});
             await().atMost(Duration.ofSeconds(40)).until(() -> joined.head().height() >= before);
-            assertThat(joined.block(1).get(10, TimeUnit.SECONDS))
+            assertThat(joined.chain().block(1).get(10, TimeUnit.SECONDS))
                     .as("came with the state alone")
                     .isEmpty();
             assertThat(early.ended())
                     .failsWithin(Duration.ofSeconds(10))
                     .withThrowableThat()
                     .withCauseInstanceOf(BlocksNotKeptException.class);
-            assertThatThrownBy(() -> joined.subscribe(0, block -> {}))
+            assertThatThrownBy(() -> joined.chain().subscribe(0, block -> {}))
                     .isInstanceOfSatisfying(
                             BlocksNotKeptException.class,
                             rejected -> assertThat(rejected.firstKept())
@@ -76,7 +76,7 @@ class JoinBySnapshotIT {
             call(account, TokenCalls.transfer(asset, account.id(), 1));
             long after = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(20)).until(() -> joined.head().height() >= after);
-            assertThat(joined.block(after).get(10, TimeUnit.SECONDS)).isPresent();
+            assertThat(joined.chain().block(after).get(10, TimeUnit.SECONDS)).isPresent();
             var proof = joined.prove(new TokenContract.BalanceOf(asset, account.id()))
                     .get(10, TimeUnit.SECONDS)
                     .resultOrThrow();

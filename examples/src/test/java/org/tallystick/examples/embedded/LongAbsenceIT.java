@@ -31,7 +31,7 @@ class LongAbsenceIT {
     /** One that made many blocks final at once removes old ones little by little. */
     private static boolean isKeptByAnyOfThree(EmbeddedCluster cluster, long height) throws Exception {
         for (int i = 0; i < 3; i++) {
-            if (cluster.node(i).block(height).get(30, TimeUnit.SECONDS).isPresent()) {
+            if (cluster.node(i).chain().block(height).get(30, TimeUnit.SECONDS).isPresent()) {
                 return true;
             }
         }
@@ -79,13 +79,15 @@ class LongAbsenceIT {
             long next = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> joining.head().height() >= next);
             await().atMost(Duration.ofSeconds(30)).until(() -> joining.health().isRunning());
-            Bytes query = joining.records(TokenContract.AssetOf.class)
+            Bytes query = joining.state()
+                    .codec(TokenContract.AssetOf.class)
                     .encode(new TokenContract.AssetOf(TokenContract.assetId(account.id(), "EUR")));
-            assertThat(joining.query(TokenContract.ID, query, left).get(30, TimeUnit.SECONDS))
+            assertThat(joining.state().query(TokenContract.ID, query, left).get(30, TimeUnit.SECONDS))
                     .as("the state it had itself, before a gap")
                     .isInstanceOf(QueryResult.Pruned.class);
-            assertThat(joining.query(TokenContract.ID, query, next - 1).get(30, TimeUnit.SECONDS))
+            assertThat(joining.state().query(TokenContract.ID, query, next - 1).get(30, TimeUnit.SECONDS))
                     .isEqualTo(cluster.node(0)
+                            .state()
                             .query(TokenContract.ID, query, next - 1)
                             .get(30, TimeUnit.SECONDS));
             cluster.stop(3);

@@ -124,10 +124,11 @@ class MembershipIT {
             loading.set(false);
             assertThat(results).allMatch(result -> result instanceof SubmitResult.Final);
             BlockRef head = one.head();
-            assertThat(one.block(head.height()).get()).isPresent();
+            assertThat(one.chain().block(head.height()).get()).isPresent();
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> newcomer.block(head.height()).get().isPresent());
-            assertThat(newcomer.block(head.height()).get().orElseThrow().hash()).isEqualTo(head.hash());
+                    .until(() -> newcomer.chain().block(head.height()).get().isPresent());
+            assertThat(newcomer.chain().block(head.height()).get().orElseThrow().hash())
+                    .isEqualTo(head.hash());
         }
     }
 

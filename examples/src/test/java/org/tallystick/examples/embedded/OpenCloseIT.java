@@ -98,7 +98,7 @@ class OpenCloseIT {
         try {
             Ledger ledger = alone.builder(0).open();
             CompletableFuture<Void> blocked = new CompletableFuture<>();
-            ledger.subscribe(0, block -> {
+            ledger.chain().subscribe(0, block -> {
                 blocked.complete(null);
                 try {
                     released.await();
@@ -107,7 +107,7 @@ class OpenCloseIT {
                 }
             });
             blocked.get(10, TimeUnit.SECONDS);
-            int port = Integer.parseInt(ledger.listenAddress().split(":")[1]);
+            int port = Integer.parseInt(ledger.operations().listenAddress().split(":")[1]);
             long begun = System.nanoTime();
             ledger.close();
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(2));

@@ -76,9 +76,10 @@ class OtherEnginesIT {
             await().atMost(Duration.ofSeconds(30))
                     .until(() ->
                             cluster.all().stream().allMatch(node -> node.head().height() >= height));
-            FinalBlock expected = cluster.node(0).block(height).get().orElseThrow();
+            FinalBlock expected = cluster.node(0).chain().block(height).get().orElseThrow();
             for (Ledger node : cluster.all()) {
-                assertThat(node.block(height).get().orElseThrow().hash()).isEqualTo(expected.hash());
+                assertThat(node.chain().block(height).get().orElseThrow().hash())
+                        .isEqualTo(expected.hash());
             }
         }
     }

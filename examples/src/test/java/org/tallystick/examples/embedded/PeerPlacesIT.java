@@ -29,12 +29,12 @@ class PeerPlacesIT {
                 new EmbeddedCluster(directory, 1, 1, 1, new BftEngine(), Genesis.Builder::hybridNetwork)) {
             Ledger validator = cluster.start(VALIDATOR, node -> node.transport(onePlace));
             cluster.start(STRANGER);
-            await().atMost(PATIENCE).until(() -> validator.peers().size() == 1);
+            await().atMost(PATIENCE).until(() -> validator.operations().peers().size() == 1);
 
             NodeId member = cluster.start(OBSERVER).nodeId();
 
             await().atMost(PATIENCE)
-                    .until(() -> validator.peers().stream()
+                    .until(() -> validator.operations().peers().stream()
                             .anyMatch(peer -> peer.id().equals(member)));
         }
     }

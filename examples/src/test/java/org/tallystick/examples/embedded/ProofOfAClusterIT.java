@@ -61,7 +61,8 @@ class ProofOfAClusterIT {
                     "balance.proof",
                     ProofRequest.answer(
                             TokenContract.ID,
-                            node.records(TokenContract.BalanceOf.class)
+                            node.state()
+                                    .codec(TokenContract.BalanceOf.class)
                                     .encode(new TokenContract.BalanceOf(asset, account.id()))));
             history = save(node, "history.proof", ProofRequest.history(1));
         }

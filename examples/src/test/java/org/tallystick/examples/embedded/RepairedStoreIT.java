@@ -61,8 +61,11 @@ class RepairedStoreIT {
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> cluster.node(3).head().height() >= end);
         for (long height = end; ; height--) {
-            FinalBlock block =
-                    cluster.node(0).block(height).get(10, TimeUnit.SECONDS).orElseThrow();
+            FinalBlock block = cluster.node(0)
+                    .chain()
+                    .block(height)
+                    .get(10, TimeUnit.SECONDS)
+                    .orElseThrow();
             if (block.receipts().stream().anyMatch(one -> one.transactionId().equals(receipt.transactionId()))) {
                 cluster.stop(3);
                 cluster.start(3); // what was in the log is now in sorted files
@@ -111,7 +114,8 @@ class RepairedStoreIT {
             assertThat(report.found().findings())
                     .anySatisfy(finding -> assertThat(((StoreReport.BadBlock) finding).height())
                             .isEqualTo(height));
-            FinalBlock again = node.block(height).get(10, TimeUnit.SECONDS).orElseThrow();
+            FinalBlock again =
+                    node.chain().block(height).get(10, TimeUnit.SECONDS).orElseThrow();
             assertThat(again.block()).isEqualTo(block.block());
             assertThat(again.receipts()).isEqualTo(block.receipts());
             cluster.stop(3);
@@ -141,16 +145,18 @@ class RepairedStoreIT {
             change(cluster, ColumnFamily.BUCKETS); // is found at opening
             Ledger node = cluster.start(3, builder -> builder.snapshotSyncAbove(3));
             await().atMost(Duration.ofSeconds(60))
-                    .until(() ->
-                            cluster.directory(3).resolve("db.damaged").toFile().exists()
-                                    && node.health().isRunning()
-                                    && node.head().equals(cluster.node(0).head())
-                                    && node.block(1).get(10, TimeUnit.SECONDS).isPresent());
+                    .until(() -> cluster.directory(3)
+                                    .resolve("db.damaged")
+                                    .toFile()
+                                    .exists()
+                            && node.health().isRunning()
+                            && node.head().equals(cluster.node(0).head())
+                            && node.chain().block(1).get(10, TimeUnit.SECONDS).isPresent());
             for (long height = 0; height <= node.head().height(); height++) {
-                assertThat(node.block(height).get(10, TimeUnit.SECONDS))
+                assertThat(node.chain().block(height).get(10, TimeUnit.SECONDS))
                         .usingRecursiveComparison()
                         .ignoringFields("value.certificate")
-                        .isEqualTo(cluster.node(0).block(height).get(10, TimeUnit.SECONDS));
+                        .isEqualTo(cluster.node(0).chain().block(height).get(10, TimeUnit.SECONDS));
             }
             assertThat(node.prove(ProofRequest.transaction(
                                     block.receipts().get(0).transactionId()))
@@ -189,7 +195,8 @@ class RepairedStoreIT {
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> node.health().isRunning()
                             && node.head().equals(cluster.node(0).head()));
-            FinalBlock again = node.block(block.block().header().height())
+            FinalBlock again = node.chain()
+                    .block(block.block().header().height())
                     .get(10, TimeUnit.SECONDS)
                     .orElseThrow();
             assertThat(again.block()).isEqualTo(block.block());

@@ -123,7 +123,11 @@ class KeptLedgersTest {
                         .engine(new BftEngine())
                         .transport(new NodeSettings(
                                         "",
-                                        Map.of(Setting.LISTEN, "127.0.0.1:0", Setting.PEERS, ledger.listenAddress()))
+                                        Map.of(
+                                                Setting.LISTEN,
+                                                "127.0.0.1:0",
+                                                Setting.PEERS,
+                                                ledger.operations().listenAddress()))
                                 .transport())
                         .open()) {
             ledger.account(OWNER).call(ISSUE).join().resultOrThrow();

@@ -21,7 +21,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.tallystick.api.Announced.Position;
+import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.model.Hash;
 
 /** Keeps listeners' positions in the host's database. A class of its own, as a host need not have Spring JDBC. */

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Calls a method of a singleton bean for each event of a type, in order, from the first block that the node keeps.
  *
- * <p>The method returns void and has one parameter: an event, or {@code Announced<TheEvent>}. It runs in a transaction of the host's database that
+ * <p>The method returns void and has one parameter: an event, or {@code FinalEvent<TheEvent>}. It runs in a transaction of the host's database that
  * also moves its position, so what it writes there happens exactly once, also with several instances of the application. What
  * else it does can happen again. When it throws, the transaction is rolled back, and the same event comes again after 1 to 30 s.
  * The same happens when an aspect hides the exception, skips the method, or moves it to another thread or transaction.

@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.codec.JsonText;
+import org.tallystick.internal.codec.JsonText;
 
 /** The health indicators {@code ledger} and {@code ledgerLiveness}, whose interface has moved in Spring Boot 4. */
 record LedgerHealth(String status, Map<String, Object> details) {

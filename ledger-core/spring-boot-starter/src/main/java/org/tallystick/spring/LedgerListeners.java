@@ -19,9 +19,9 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.tallystick.api.Ledger;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.node.SettingException;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 /** Finds the {@link LedgerEventListener}s. They stop after the web server, and before the node and the database close. */
 final class LedgerListeners implements SmartLifecycle {

@@ -18,8 +18,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.SmartLifecycle;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 /** The node's figures in Micrometer, read every five seconds. Meters come and go with validators, and all go with the node. */
 @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")

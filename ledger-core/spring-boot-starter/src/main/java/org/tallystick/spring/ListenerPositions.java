@@ -3,7 +3,7 @@ package org.tallystick.spring;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.api.Announced.Position;
+import org.tallystick.api.FinalEvent.Position;
 
 /** Where listeners stand. Safe for use by one thread for each listener. */
 interface ListenerPositions {

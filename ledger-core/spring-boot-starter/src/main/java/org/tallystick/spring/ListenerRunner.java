@@ -10,13 +10,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
-import org.tallystick.api.Announced;
-import org.tallystick.api.Announced.Position;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.FinalBlock;
+import org.tallystick.api.FinalEvent;
+import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Hash;
@@ -41,8 +41,8 @@ final class ListenerRunner implements Runnable {
     private final ListenerMethod method;
     private final Optional<ListenerMethod> reset;
     private final Class<?> type;
-    private final boolean wantsAnnounced;
-    private final ContractRecords records;
+    private final boolean wantsFinalEvent;
+    private final ContractCodec records;
     private long pauseSeconds = 1;
     private Cursor cursor;
 
@@ -56,16 +56,16 @@ final class ListenerRunner implements Runnable {
                 ? ResolvableType.forMethodParameter(declared, 0, beanType)
                 : ResolvableType.NONE;
         this.name = listener.value();
-        this.wantsAnnounced = parameter.toClass() == Announced.class;
-        this.type = (wantsAnnounced ? parameter.getGeneric(0) : parameter).toClass();
+        this.wantsFinalEvent = parameter.toClass() == FinalEvent.class;
+        this.type = (wantsFinalEvent ? parameter.getGeneric(0) : parameter).toClass();
         if (!type.isRecord() || !Event.class.isAssignableFrom(type)) {
             throw new SettingException(
-                    "give the listener " + name + " one parameter: an event of a contract, or Announced of one");
+                    "give the listener " + name + " one parameter: an event of a contract, or a FinalEvent of one");
         }
         this.surroundings = surroundings;
         this.ledger = surroundings.ledger();
         this.positions = surroundings.positions();
-        this.records = ledger.records(type);
+        this.records = ledger.state().codec(type);
         this.method = new ListenerMethod(name, bean, declared, positions);
         this.reset = listener.reset().isEmpty()
                 ? Optional.empty()
@@ -85,7 +85,7 @@ final class ListenerRunner implements Runnable {
         while (!pause(POLL_MS)) {
             try {
                 if (ledger.health().isRunning()) { // before that, a new node does not know its first block
-                    cursor = positions.load(name, Cursor.startOf(ledger.firstKept()));
+                    cursor = positions.load(name, Cursor.startOf(ledger.chain().firstKept()));
                     Optional<Position> from = resume();
                     if (from.isPresent()) {
                         follow(from.get());
@@ -133,7 +133,7 @@ final class ListenerRunner implements Runnable {
         Position handled = cursor.handled();
         if (handled.block().isEmpty() && handled.height() > ledger.head().height() + 1) {
             // It began after pruned blocks that the ledger has lost, and has handled nothing that must be undone.
-            advance(Cursor.startOf(ledger.firstKept()), () -> {});
+            advance(Cursor.startOf(ledger.chain().firstKept()), () -> {});
             return Optional.empty();
         }
         if (isOnChain(furthest)) {
@@ -141,7 +141,7 @@ final class ListenerRunner implements Runnable {
         }
         if (isOnChain(handled)) {
             // The blocks that were scanned beyond it had no event for it, so their loss would undo nothing.
-            boolean mustWait = handled.nextHeight() < ledger.firstKept()
+            boolean mustWait = handled.nextHeight() < ledger.chain().firstKept()
                     && furthest.height() > ledger.head().height();
             return mustWait ? reportAhead(furthest) : Optional.of(handled);
         }
@@ -151,7 +151,7 @@ final class ListenerRunner implements Runnable {
             return reportAhead(handled);
         }
         if (handled.height() <= head.height()) {
-            Optional<Hash> here = ledger.blockHash(handled.height()).join();
+            Optional<Hash> here = ledger.chain().blockHash(handled.height()).join();
             if (here.isEmpty() || here.equals(handled.block())) { // skipped with a snapshot, or has just arrived
                 return Optional.of(handled);
             }
@@ -162,7 +162,8 @@ final class ListenerRunner implements Runnable {
 
     private boolean isOnChain(Position position) {
         return position.block().isEmpty()
-                || position.block().equals(ledger.blockHash(position.height()).join());
+                || position.block()
+                        .equals(ledger.chain().blockHash(position.height()).join());
     }
 
     private Optional<Position> reportAhead(Position position) {
@@ -177,7 +178,7 @@ final class ListenerRunner implements Runnable {
 
     /** The listener has handled events that the ledger has lost. Only its own code can undo what it made of them. */
     private void startOver() {
-        if (reset.isEmpty() || ledger.firstKept() > 1) {
+        if (reset.isEmpty() || ledger.chain().firstKept() > 1) {
             throw new ListenerException(
                     "the ledger has lost block " + cursor.handled().height()
                             + ", whose event it has handled; delete what it has written and its row in listener_positions"
@@ -186,7 +187,7 @@ final class ListenerRunner implements Runnable {
                                     : ", which this node with pruned blocks leaves to you"));
         }
         LOG.warn("the ledger has lost events that the listener {} has handled; it is reset and starts again", name);
-        advance(Cursor.startOf(ledger.firstKept()), () -> reset.get().invoke());
+        advance(Cursor.startOf(ledger.chain().firstKept()), () -> reset.get().invoke());
     }
 
     /** Returns when the stored cursor or the node's chain is no longer the one that it follows. */
@@ -219,15 +220,17 @@ final class ListenerRunner implements Runnable {
 
     /** Notices a restored database while no event comes. */
     private boolean isCurrent(Position seen) {
-        Cursor stored = positions.load(name, Cursor.startOf(ledger.firstKept()));
+        Cursor stored = positions.load(name, Cursor.startOf(ledger.chain().firstKept()));
         return stored.handled().equals(cursor.handled()) && isOnChain(seen);
     }
 
     private FinalBlock read(long height) {
-        return ledger.block(height)
+        return ledger.chain()
+                .block(height)
                 .join()
                 .orElseThrow(() -> new ListenerException("this node does not keep block " + height
-                        + "; delete its row in listener_positions to go on from block " + ledger.firstKept()
+                        + "; delete its row in listener_positions to go on from block "
+                        + ledger.chain().firstKept()
                         + " without the events in between"));
     }
 
@@ -240,7 +243,7 @@ final class ListenerRunner implements Runnable {
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {
                     Event typed = records.event(event);
-                    Object argument = wantsAnnounced ? new Announced<>(typed, at, receipt) : typed;
+                    Object argument = wantsFinalEvent ? new FinalEvent<>(typed, at, receipt) : typed;
                     if (!advance(
                             new Cursor(at.next(), block.timestamp(), Optional.empty()),
                             () -> method.invoke(argument))) {

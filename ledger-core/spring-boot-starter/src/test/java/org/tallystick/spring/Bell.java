@@ -4,7 +4,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.Announced;
+import org.tallystick.api.FinalEvent;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.RecordContract;
@@ -21,10 +21,10 @@ public final class Bell extends RecordContract {
     }
 
     public static class Ear {
-        final BlockingQueue<Announced<Rung>> heard = new LinkedBlockingQueue<>();
+        final BlockingQueue<FinalEvent<Rung>> heard = new LinkedBlockingQueue<>();
 
         @LedgerEventListener("ear")
-        void hear(Announced<Rung> rung) {
+        void hear(FinalEvent<Rung> rung) {
             heard.add(rung);
         }
     }

@@ -7,7 +7,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.tallystick.api.AccountClient;
-import org.tallystick.spi.runtime.SystemRuntime;
+import org.tallystick.internal.runtime.SystemRuntime;
 
 /** An application whose listener ends the process. */
 @ImportAutoConfiguration(LedgerAutoConfiguration.class)

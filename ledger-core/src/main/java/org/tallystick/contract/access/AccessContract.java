@@ -14,15 +14,15 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contract.SystemContext;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.MaxBytes;
-import org.tallystick.model.Names;
 
 /**
  * The built-in contract for roles, which other contracts ask with {@link CallContext#requireRole}. Every role has an admin

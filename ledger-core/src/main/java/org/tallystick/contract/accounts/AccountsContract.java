@@ -14,7 +14,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contract.SystemContext;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -214,7 +214,7 @@ public final class AccountsContract extends RecordContract {
     /** Whether a transaction objects to a recovery that is under way; an account may do that without being admitted. */
     public boolean isObjection(Transaction body, StateReader state) {
         return body.contract().equals(ID)
-                && body.call().equals(records().encode(new StopRecovery()))
+                && body.call().equals(codec().encode(new StopRecovery()))
                 && !requests(state, body.sender()).isEmpty();
     }
 

@@ -47,7 +47,7 @@ public final class GovernanceState {
 
     static Call<?> decode(Bytes call) {
         try {
-            return TABLES.records().call(call);
+            return TABLES.codec().call(call);
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

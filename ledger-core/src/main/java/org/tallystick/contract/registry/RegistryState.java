@@ -63,7 +63,7 @@ public final class RegistryState {
      */
     public static boolean isNews(StateReader state, PublicKey key, Bytes call) {
         try {
-            return TABLES.records().call(call) instanceof Announce announce && isNews(state, key, announce);
+            return TABLES.codec().call(call) instanceof Announce announce && isNews(state, key, announce);
         } catch (MalformedException e) {
             return false;
         }

@@ -19,7 +19,7 @@ import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
@@ -142,9 +142,8 @@ final class Depositor {
     /** Completes with the first signatures that suffice; the other holders go on copying. */
     private CompletableFuture<List<TransactionSignature>> collect(Deposit bare, ClassRules rules) {
         byte[] message = bare.message(node.ledger.chainId()).toArray();
-        CanonicalWriter offer = new CanonicalWriter(512)
-                .u8(AttachmentClient.OFFER)
-                .raw(records().encode(new Register(bare, "", "")));
+        CanonicalWriter offer =
+                new CanonicalWriter(512).u8(AttachmentClient.OFFER).raw(codec().encode(new Register(bare, "", "")));
         Map<PublicKey, TransactionSignature> signed = new ConcurrentSkipListMap<>();
         Queue<String> failures = new ConcurrentLinkedQueue<>();
         CompletableFuture<List<TransactionSignature>> enough = new CompletableFuture<>();
@@ -177,13 +176,13 @@ final class Depositor {
         return enough;
     }
 
-    private ContractRecords records() {
-        return node.ledger.records(Register.class);
+    private ContractCodec codec() {
+        return node.ledger.state().codec(Register.class);
     }
 
     /** Copies an attachment from the holder that offers it, and signs for it. */
     Bytes takeCustody(NodeId from, CanonicalReader in, IntConsumer ofPeer) throws IOException, MalformedException {
-        if (!(records().call(in.raw("offer", in.remaining())) instanceof Register offer)) {
+        if (!(codec().call(in.raw("offer", in.remaining())) instanceof Register offer)) {
             throw new MalformedException("no offer");
         }
         DepositTerms terms = offer.deposit().terms();

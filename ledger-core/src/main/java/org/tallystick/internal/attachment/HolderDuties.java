@@ -90,7 +90,7 @@ final class HolderDuties {
 
         @Override
         public Optional<Hash> hashAt(long height) throws IOException {
-            return node.await(node.ledger.blockHash(height));
+            return node.await(node.ledger.chain().blockHash(height));
         }
 
         @Override

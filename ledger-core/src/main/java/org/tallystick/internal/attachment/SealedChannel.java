@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.crypto.AesGcm;
+import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;

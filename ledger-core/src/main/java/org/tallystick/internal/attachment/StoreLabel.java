@@ -2,7 +2,7 @@ package org.tallystick.internal.attachment;
 
 import java.nio.ByteBuffer;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
-import org.tallystick.crypto.AesGcm;
+import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Hash;
 
 /**

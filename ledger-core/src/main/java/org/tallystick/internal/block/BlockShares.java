@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
-import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.internal.codec.EncodedTransaction;
 
 /**
  * Divides one block among payers: the next transaction is always that of the payer which has used the least. Use is the

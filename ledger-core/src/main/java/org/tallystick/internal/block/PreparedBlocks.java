@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;

@@ -6,11 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.BlockCodec;
-import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.codec.ReceiptCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -19,7 +16,10 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
-import org.tallystick.crypto.MerkleFrontier;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.ReceiptCodec;
+import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.Execution;
@@ -56,7 +56,7 @@ public final class GenesisState {
 
     /** Without labels: a later version of the library may word them otherwise, and the first state must stay the same. */
     private static Bytes schema(RecordContract contract) {
-        return Bytes.utf8(contract.records().schema().withoutLabels().toJson());
+        return Bytes.utf8(contract.codec().schema().withoutLabels().toJson());
     }
 
     /** The content of the first state. */

@@ -3,7 +3,7 @@ package org.tallystick.internal.chain;
 import java.util.Arrays;
 import java.util.Optional;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.crypto.MerkleFrontier;
+import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.crypto.MerkleFrontier;
+import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Genesis;

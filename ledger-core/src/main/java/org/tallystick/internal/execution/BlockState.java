@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.tallystick.api.BlockRef;
-import org.tallystick.codec.ConfigCodec;
-import org.tallystick.codec.EncodedReceipts;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.crypto.MerkleFrontier;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EncodedReceipts;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.StateTree;
@@ -95,7 +95,7 @@ public final class BlockState implements StateReads {
 
     /** The leaf that a block makes in the history tree (RFC 6962). */
     public static Hash historyLeaf(Hash blockHash) {
-        return org.tallystick.crypto.MerkleTree.leafHash(blockHash.toBytes());
+        return org.tallystick.internal.crypto.MerkleTree.leafHash(blockHash.toBytes());
     }
 
     @Override

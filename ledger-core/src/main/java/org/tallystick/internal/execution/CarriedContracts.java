@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
@@ -22,13 +22,13 @@ import org.tallystick.contract.registry.Versions;
 import org.tallystick.contract.registry.Versions.InForce;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaEvolution;
 
 /** All versions of contracts that a node has, and which of them execute after a block. Safe for use by several threads. */
 public final class CarriedContracts {
@@ -106,7 +106,7 @@ public final class CarriedContracts {
                         .filter(old -> old.version() < next.version())
                         .flatMap(old -> old.asRecords().stream())
                         .forEach(old -> SchemaEvolution.requireReadable(
-                                old.records().schema(), now.records().schema())));
+                                old.codec().schema(), now.codec().schema())));
     }
 
     private Stream<Contract<?>> versions(String name) {
@@ -195,18 +195,18 @@ public final class CarriedContracts {
     }
 
     /** For clients: the records of the newest version that has a class. */
-    public ContractRecords records(Class<?> type) {
+    public ContractCodec codec(Class<?> type) {
         RecordContract contract = byRecord.get(type);
         if (contract == null) {
             throw new IllegalArgumentException("the ledger lists no contract with " + type.getName()
                     + ", or this node lacks it; see LedgerBuilder.contract");
         }
-        return contract.records();
+        return contract.codec();
     }
 
     /** For clients: the records of the newest version of a contract. */
-    public Optional<ContractRecords> records(ContractId contract) {
-        return Optional.ofNullable(newest.get(contract)).map(RecordContract::records);
+    public Optional<ContractCodec> codec(ContractId contract) {
+        return Optional.ofNullable(newest.get(contract)).map(RecordContract::codec);
     }
 
     /** The schemas in force after a block, each with the events and reasons of the earlier versions here. */
@@ -216,7 +216,7 @@ public final class CarriedContracts {
                 .map(now -> versions(now.id().name())
                         .filter(one -> one.version() <= now.version())
                         .flatMap(one -> one.asRecords().stream())
-                        .map(one -> one.records().schema())
+                        .map(one -> one.codec().schema())
                         .reduce((older, newer) -> newer.withReceiptsOf(older))
                         .orElseThrow())
                 .toList();

@@ -11,7 +11,7 @@ import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.EncodedCall;
@@ -22,7 +22,6 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
-import org.tallystick.contract.SystemContext;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
@@ -31,6 +30,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
@@ -135,7 +135,7 @@ final class ContractCallContext implements SystemContext {
                 personal.getSimpleName(),
                 personal.getAnnotation(Personal.class).value());
         new ContractCallContext(this, AttachmentsContract.ID, state, sender)
-                .run(BuiltInContracts.ATTACHMENTS.records().encode(call));
+                .run(BuiltInContracts.ATTACHMENTS.codec().encode(call));
     }
 
     private void run(Bytes call) throws ContractRevert {
@@ -159,7 +159,7 @@ final class ContractCallContext implements SystemContext {
                 .filter(one -> one.id().name().equals(name))
                 .anyMatch(one -> call.isEmpty()
                         || one.asRecords().stream()
-                                .flatMap(records -> records.records().schema().calls().stream())
+                                .flatMap(records -> records.codec().schema().calls().stream())
                                 .anyMatch(known -> known.type().name().equals(call)));
     }
 
@@ -247,21 +247,21 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public <T extends Statement> T accept(Signed<T> signed) throws ContractRevert {
-        return records().accept(signed, this);
+        return codec().accept(signed, this);
     }
 
     @Override
     public void emit(Event event) {
-        ContractEvent encoded = records().encode(event);
+        ContractEvent encoded = codec().encode(event);
         emit(encoded.name(), encoded.data());
     }
 
-    private ContractRecords records() {
+    private ContractCodec codec() {
         return contracts
                 .find(contract)
                 .flatMap(Contract::asRecords)
                 .orElseThrow(() -> new IllegalStateException("contract " + contract + " is no RecordContract"))
-                .records();
+                .codec();
     }
 
     @Override

@@ -33,7 +33,8 @@ import org.tallystick.model.PublicKey;
 public final class ContractFingerprint {
     private static final int MAX_CLASSES = 2_000;
     private static final Pattern LEFT_OUT = Pattern.compile(
-            "(java|javax|jdk|sun|org/slf4j|org/tallystick/(api|codec|contract|crypto|model|proof|schema|spi))/.*");
+            "(java|javax|jdk|sun|org/slf4j|org/tallystick/(api|codec|contract|crypto|model|proof|schema|spi)"
+                    + "|org/tallystick/internal/(codec|contract|crypto|runtime|schema|text))/.*");
     private static final Set<Class<?>> PLAIN = Set.of(
             Boolean.class,
             Integer.class,
@@ -58,7 +59,7 @@ public final class ContractFingerprint {
     /** @throws IllegalArgumentException when a class file or a field cannot be read */
     public static Hash of(Contract<?> contract) {
         String records = contract.asRecords()
-                .map(one -> one.records().schema().withoutLabels().toJson())
+                .map(one -> one.codec().schema().withoutLabels().toJson())
                 .orElse("");
         return Sha256.hash(Bytes.utf8(
                 String.join("\n", contract.id().name(), "" + contract.version(), CODE.get(contract.getClass()), records)

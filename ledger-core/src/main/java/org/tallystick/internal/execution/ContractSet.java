@@ -43,7 +43,7 @@ public record ContractSet(
         Map<Class<?>, RecordContract> byRecord = new HashMap<>();
         for (Contract<?> contract : contracts) {
             contract.asRecords().ifPresent(one -> {
-                for (Class<?> type : one.records().types()) {
+                for (Class<?> type : one.codec().types()) {
                     RecordContract other = byRecord.put(type, one);
                     if (other != null
                             && !other.id().equals(one.id())
@@ -106,7 +106,7 @@ public record ContractSet(
         }
         context.requireRunning(decoded);
         if (decoded instanceof Call<?> typed && contract instanceof RecordContract records) {
-            var attached = records.records().attachments(typed);
+            var attached = records.codec().attachments(typed);
             for (int i = 0; i < attached.size(); i++) {
                 context.register(
                         attached.get(i).getKey().deposit(), attached.get(i).getValue());

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.tallystick.crypto.JdkProvider;
+import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.LedgerException;
 
 /** Says in one sentence what the application's Java runtime or class path lacks, and how to add it. */

@@ -2,7 +2,7 @@ package org.tallystick.internal.mempool;
 
 import java.util.Collection;
 import java.util.TreeMap;
-import org.tallystick.codec.EncodedTransaction;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.mempool.MempoolShares.Held;
 import org.tallystick.model.AccountId;
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.tallystick.codec.EncodedTransaction;
-import org.tallystick.codec.TransactionDecoder;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.TransactionDecoder;
 
 /**
  * Queues transactions for threads that check their signatures in batches. A thread that is free takes its share of all that

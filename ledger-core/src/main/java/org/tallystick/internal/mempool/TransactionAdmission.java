@@ -14,13 +14,12 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.codec.TransactionCodec;
-import org.tallystick.codec.TransactionDecoder;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.Payers;
 import org.tallystick.internal.lifecycle.LedgerClock;
@@ -136,7 +135,7 @@ public final class TransactionAdmission {
             }
             return busy(source, "the node is overloaded: too many pending transactions; retry later");
         }
-        EncodedTransaction transaction = TransactionCodec.encode(signed);
+        EncodedTransaction transaction = EncodedTransaction.of(signed);
         Optional<Rejection> bad = checks.checkForm(transaction);
         if (bad.isPresent()) {
             rejections.count(bad.get().reason());

@@ -13,14 +13,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.Announced;
-import org.tallystick.api.BlockListener;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.CallResult;
-import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.LedgerOperations;
@@ -30,48 +28,38 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
-import org.tallystick.api.QueryResult;
 import org.tallystick.api.RecoveryResult;
 import org.tallystick.api.RepairReport;
-import org.tallystick.api.StateResult;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.api.Subscription;
-import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRecords;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
-import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.attachment.AttachmentLink;
-import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractFingerprint;
 import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.SigningAccountClient;
-import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
-import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -86,20 +74,17 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     private final NodeSupervisor owner;
     private final AccountLanes lanes;
     private final NodeState state;
+    private final NodeChain chain;
 
     LedgerNode(NodeSupervisor owner) {
         this.owner = owner;
         this.state = new NodeState(owner);
+        this.chain = new NodeChain(owner);
         this.lanes = new AccountLanes(this, () -> node().clock(), owner.pauses());
     }
 
     private NodeParts node() {
         return owner.node();
-    }
-
-    private <T> CompletableFuture<T> read(Function<NodeParts, CompletableFuture<T>> question) {
-        NodeParts now = node();
-        return now.reads().ask(() -> question.apply(now));
     }
 
     private <T> CompletableFuture<T> change(Function<NodeParts, CompletableFuture<T>> question) {
@@ -146,18 +131,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     }
 
     @Override
-    public CompletableFuture<TransactionStatus> status(Hash transactionId) {
-        return read(now -> now.queries().status(transactionId));
-    }
-
-    @Override
     public BlockRef head() {
         return node().chain().head().ref();
-    }
-
-    @Override
-    public long firstKept() {
-        return node().chain().keptFrom();
     }
 
     @Override
@@ -170,7 +145,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
         if (epoch < 0) {
             throw new IllegalArgumentException("epochs begin at 0: " + epoch);
         }
-        return read(now -> now.queries().read(() -> now.evidence().config(epoch)));
+        return owner.read(now -> now.queries().read(() -> now.evidence().config(epoch)));
     }
 
     @Override
@@ -210,7 +185,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public CompletableFuture<Optional<GovernanceStatus>> status() {
-        return read(now -> now.queries().governance());
+        return owner.read(now -> now.queries().governance());
     }
 
     @Override
@@ -219,7 +194,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
                 config().epoch(),
                 now().plus(Duration.ofDays(30)),
                 Stream.of(calls)
-                        .map(call -> EncodedCall.of(records(call.getClass()), call))
+                        .map(call -> EncodedCall.of(state.codec(call.getClass()), call))
                         .toList());
     }
 
@@ -247,7 +222,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public CompletableFuture<Preview> preview(Proposal proposal, Locale reader) {
-        return read(parts -> parts.queries().preview(proposal, now(), reader));
+        return owner.read(parts -> parts.queries().preview(proposal, now(), reader));
     }
 
     @Override
@@ -256,7 +231,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
             throw new IllegalArgumentException("the preview is of another proposal than " + open.id());
         }
         // At the same time as before, so that only changes of the state make a difference.
-        return read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
+        return owner.read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
                 .thenApply(present -> present.since(seen))
                 .thenCompose(difference -> difference.isEmpty()
                         ? governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
@@ -267,7 +242,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report) {
-        records(agenda.dueAt(now()).getClass()); // so that an unknown query fails here, not in each round
+        state.codec(agenda.dueAt(now()).getClass()); // so that an unknown query fails here, not in each round
         return new PollingKeeper(
                         account,
                         every,
@@ -300,55 +275,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     }
 
     @Override
-    public CompletableFuture<Optional<FinalBlock>> block(long height) {
-        requireHeight(height);
-        return read(now -> now.block(height));
-    }
-
-    @Override
-    public CompletableFuture<Optional<Hash>> blockHash(long height) {
-        requireHeight(height);
-        return read(now -> now.queries().read(() -> now.chain().reader().hash(height)));
-    }
-
-    @Override
-    public CompletableFuture<Optional<FinalBlock>> block(Hash hash) {
-        return read(now -> now.queries().read(() -> {
-            ChainReader reader = now.chain().reader();
-            return reader.heightOf(hash).flatMap(reader::block);
-        }));
-    }
-
-    @Override
-    public CompletableFuture<Optional<SignedTransaction>> transaction(Hash transactionId) {
-        return read(now -> now.queries().read(() -> now.chain().reader().transaction(transactionId)));
-    }
-
-    @Override
-    public ContractRecords records(Class<?> type) {
-        return node().queries().contracts().records(type);
-    }
-
-    @Override
-    public Optional<ContractRecords> records(ContractId contract) {
-        return node().queries().contracts().records(contract);
-    }
-
-    @Override
-    public CompletableFuture<QueryResult> query(ContractId contract, Bytes request) {
-        return read(now -> now.queries().query(Optional.empty(), contract, request));
-    }
-
-    @Override
-    public CompletableFuture<QueryResult> query(ContractId contract, Bytes request, long height) {
-        requireHeight(height);
-        return read(now -> now.queries().query(contract, request, height));
-    }
-
-    @Override
-    public CompletableFuture<StateResult> state(String namespace, Bytes key, long height) {
-        requireHeight(height);
-        return read(now -> now.queries().value(new StateKey(namespace, key), height));
+    public LedgerChain chain() {
+        return chain;
     }
 
     @Override
@@ -392,36 +320,15 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
         node().store().commit(new WriteBatch().put(ColumnFamily.META, ATTACHMENT_NOTE.toArray(), value));
     }
 
-    private static void requireHeight(long height) {
-        if (height < 0) {
-            throw new IllegalArgumentException("heights begin at 0: " + height);
-        }
-    }
-
     @Override
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
         Objects.requireNonNull(request, "request");
-        return read(now -> now.queries().prove(request));
-    }
-
-    @Override
-    public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
-        return read(now -> now.queries().nextSequence(account, lane));
-    }
-
-    @Override
-    public Payer payerOf(Transaction body) {
-        return node().intake().payerOf(body);
-    }
-
-    @Override
-    public Subscription subscribe(Announced.Position from, BlockListener listener) {
-        return owner.subscriptions().add(from, listener);
+        return owner.read(now -> now.queries().prove(request));
     }
 
     @Override
     public CompletableFuture<BlockRef> backup(Path file) {
-        return read(now -> now.backups().write(file));
+        return owner.read(now -> now.backups().write(file));
     }
 
     @Override

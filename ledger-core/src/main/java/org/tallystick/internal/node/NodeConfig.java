@@ -16,6 +16,7 @@ import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
@@ -24,7 +25,6 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 

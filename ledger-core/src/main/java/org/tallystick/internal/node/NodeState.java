@@ -11,9 +11,12 @@ import java.util.function.Consumer;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.QueryResult;
+import org.tallystick.api.StateResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.execution.BlockState;
@@ -26,6 +29,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Transaction;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
@@ -68,20 +72,53 @@ final class NodeState implements LedgerState {
 
     @Override
     public CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request) {
-        NodeParts node = owner.node();
-        return node.reads().ask(() -> node.queries().query(Optional.of(reader), contract, request));
+        return owner.read(node -> node.queries().query(Optional.of(reader), contract, request));
     }
 
     @Override
     public CompletableFuture<Optional<AccountRecord>> keys(AccountId account) {
-        NodeParts node = owner.node();
-        return node.reads()
-                .ask(() -> node.queries().read(() -> {
-                    try (ChainView view = node.chain().view()) {
-                        return new ContractStateReader(ContractSet.NONE, AccountsContract.ID, view::state)
-                                .account(account);
-                    }
-                }));
+        return owner.read(node -> node.queries().read(() -> {
+            try (ChainView view = node.chain().view()) {
+                return new ContractStateReader(ContractSet.NONE, AccountsContract.ID, view::state).account(account);
+            }
+        }));
+    }
+
+    @Override
+    public ContractCodec codec(Class<?> type) {
+        return owner.node().queries().contracts().codec(type);
+    }
+
+    @Override
+    public Optional<ContractCodec> codec(ContractId contract) {
+        return owner.node().queries().contracts().codec(contract);
+    }
+
+    @Override
+    public CompletableFuture<QueryResult> query(ContractId contract, Bytes request) {
+        return owner.read(node -> node.queries().query(Optional.empty(), contract, request));
+    }
+
+    @Override
+    public CompletableFuture<QueryResult> query(ContractId contract, Bytes request, long height) {
+        Heights.require(height);
+        return owner.read(node -> node.queries().query(contract, request, height));
+    }
+
+    @Override
+    public CompletableFuture<StateResult> value(String namespace, Bytes key, long height) {
+        Heights.require(height);
+        return owner.read(node -> node.queries().value(new StateKey(namespace, key), height));
+    }
+
+    @Override
+    public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
+        return owner.read(node -> node.queries().nextSequence(account, lane));
+    }
+
+    @Override
+    public Payer payerOf(Transaction body) {
+        return owner.node().intake().payerOf(body);
     }
 
     private record ViewScan(ChainView view) implements StateScan {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -357,6 +358,12 @@ public final class NodeSupervisor {
     /** The current node, perhaps closed. */
     NodeParts node() {
         return node;
+    }
+
+    /** Puts a question to the node that runs now; the answer fails if that node stops first. */
+    <T> CompletableFuture<T> read(Function<NodeParts, CompletableFuture<T>> question) {
+        NodeParts running = node();
+        return running.reads().ask(() -> question.apply(running));
     }
 
     boolean isClosed() {

@@ -162,7 +162,7 @@ final class ReleaseWatch {
                 .place(0, AccountValidator.nextSequence(view::state, account, 0))
                 .validUntil(
                         Instant.ofEpochMilli(clock.now() + Math.min(VALID_MS, limits.maxTransactionLifetimeMs() / 2)))
-                .call(RegistryContract.ID, contracts.records(call.getClass()).encode(call))
+                .call(RegistryContract.ID, contracts.codec(call.getClass()).encode(call))
                 .resourceLimit(limits.maxResourceLimit())
                 .build();
     }

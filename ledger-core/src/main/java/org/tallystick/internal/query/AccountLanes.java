@@ -124,7 +124,7 @@ public final class AccountLanes {
 
     /** Reads the sequence number that a lane expects; one that fails is repeated in the next round. */
     private void read(Slot slot) {
-        ledger.nextSequence(slot.account, slot.lane).thenAccept(next -> {
+        ledger.state().nextSequence(slot.account, slot.lane).thenAccept(next -> {
             if (!slot.taken.isDone()) {
                 slot.sequence = next;
                 slot.taken.complete(slot);

@@ -16,7 +16,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -48,7 +48,7 @@ public record SigningAccountClient(
 
     @Override
     public <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor) {
-        ContractRecords records = ledger.records(call.getClass());
+        ContractCodec records = ledger.state().codec(call.getClass());
         var attached = records.attachments(call);
         Supplier<CompletableFuture<SubmitResult>> send = () -> call(records.id(), records.encode(call), validFor);
         return (attached.isEmpty()
@@ -57,7 +57,7 @@ public record SigningAccountClient(
                                         .map(one -> ledger.attachments().deposit(id, one.getKey()))
                                         .toArray(CompletableFuture<?>[]::new))
                                 .thenCompose(deposited -> send.get()))
-                .thenApply(result -> new CallResult<>(result, call, records, ledger::records));
+                .thenApply(result -> new CallResult<>(result, call, records, ledger.state()::codec));
     }
 
     @Override
@@ -113,9 +113,10 @@ public record SigningAccountClient(
      */
     private CompletableFuture<Boolean> needsAnother(Transaction body, SubmitResult result) {
         if (result instanceof SubmitResult.Dropped dropped) {
-            return ledger.nextSequence(id, body.lane())
+            return ledger.state()
+                    .nextSequence(id, body.lane())
                     .thenCombine(
-                            ledger.status(dropped.transactionId()),
+                            ledger.chain().status(dropped.transactionId()),
                             (next, status) -> next > body.sequence() && status instanceof TransactionStatus.Dropped)
                     .exceptionally(fault -> false);
         }

@@ -4,7 +4,7 @@ import java.util.function.BiConsumer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.crypto.KeyProofs;
+import org.tallystick.internal.crypto.KeyProofs;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -9,6 +9,6 @@ import org.tallystick.model.Hash;
  *
  * @param header the header
  * @param hash the header's hash
- * @param body the encoded transactions, see {@code org.tallystick.codec.BlockCodec}
+ * @param body the encoded transactions, see {@code org.tallystick.internal.codec.BlockCodec}
  */
 public record ProposedBlock(BlockHeader header, Hash hash, Bytes body) {}

@@ -116,11 +116,11 @@ class AttachmentsContractTest {
 
     private void decide(Call<?> call) throws ContractRevert {
         RecordContract contract = CONTRACTS.stream()
-                .filter(candidate -> candidate.records().types().contains(call.getClass()))
+                .filter(candidate -> candidate.codec().types().contains(call.getClass()))
                 .findFirst()
                 .orElseThrow();
         EncodedCall encoded =
-                new EncodedCall(contract.id().name(), contract.records().encode(call));
+                new EncodedCall(contract.id().name(), contract.codec().encode(call));
         Proposal proposal = Proposal.of(0, bench.now().plusSeconds(600), List.of(encoded));
         Hash id = bench.call(account("council"), new GovernanceContract.Propose(proposal));
         assertThat(bench.events()).contains(new GovernanceContract.Executed(id));

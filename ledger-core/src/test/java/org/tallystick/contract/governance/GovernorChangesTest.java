@@ -71,7 +71,7 @@ class GovernorChangesTest {
 
     private Hash propose(int governor, Call<?>... changes) throws ContractRevert {
         List<EncodedCall> calls = Stream.of(changes)
-                .map(call -> EncodedCall.of(contract.records(), call))
+                .map(call -> EncodedCall.of(contract.codec(), call))
                 .toList();
         Proposal wanted = Proposal.of(inForce().epoch(), bench.now().plus(Duration.ofDays(30)), calls);
         proposal = bench.call(account(governor), new GovernanceContract.Propose(wanted));

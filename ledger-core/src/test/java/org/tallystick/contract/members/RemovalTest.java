@@ -95,12 +95,12 @@ class RemovalTest {
 
     private static EncodedCall encode(Call<?> call) {
         RecordContract contract = contractOf(call);
-        return new EncodedCall(contract.id().name(), contract.records().encode(call));
+        return new EncodedCall(contract.id().name(), contract.codec().encode(call));
     }
 
     private static RecordContract contractOf(Call<?> call) {
         return CONTRACTS.stream()
-                .filter(contract -> contract.records().types().contains(call.getClass()))
+                .filter(contract -> contract.codec().types().contains(call.getClass()))
                 .findFirst()
                 .orElseThrow();
     }

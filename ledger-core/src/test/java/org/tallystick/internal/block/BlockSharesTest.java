@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.internal.block.BlockShares.Resources;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -30,7 +30,7 @@ class BlockSharesTest {
                 .call(new ContractId("token"), Bytes.utf8(payer))
                 .resourceLimit(units)
                 .build();
-        return Collections.nCopies(count, TransactionCodec.encode(TransactionCodec.sign(body, List.of(signer))));
+        return Collections.nCopies(count, EncodedTransaction.of(TransactionCodec.sign(body, List.of(signer))));
     }
 
     private static String order(List<List<EncodedTransaction>> byPayer, double maxLead) {

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.BlockCodec;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.engine.CompactSender.Kind;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.mempool.Mempool;
@@ -52,7 +52,7 @@ class CompactMessagesTest {
 
     private static EncodedTransaction transaction(long sequence) {
         MockSigner signer = MockSigner.numbered(7);
-        return TransactionCodec.encode(TransactionCodec.sign(
+        return EncodedTransaction.of(TransactionCodec.sign(
                 Transaction.builder(Hash.ZERO, AccountCodec.idOf(signer.publicKey()))
                         .place(0, sequence)
                         .validUntil(Instant.ofEpochMilli(NOW + 1_000))

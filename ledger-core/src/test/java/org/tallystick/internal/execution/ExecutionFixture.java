@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.model.BlockHeader;
@@ -59,6 +59,6 @@ final class ExecutionFixture {
                 .call(contract, Bytes.EMPTY)
                 .resourceLimit(10_000)
                 .build();
-        return TransactionCodec.encode(TransactionCodec.sign(body, List.of(signer)));
+        return EncodedTransaction.of(TransactionCodec.sign(body, List.of(signer)));
     }
 }

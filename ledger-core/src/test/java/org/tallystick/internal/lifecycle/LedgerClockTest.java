@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.tallystick.spi.runtime.SystemRuntime;
+import org.tallystick.internal.runtime.SystemRuntime;
 
 class LedgerClockTest {
     @Test

@@ -13,9 +13,9 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.mempool.Mempool.Admission;
 import org.tallystick.internal.state.HashedKey;
@@ -38,7 +38,7 @@ class MempoolTest {
 
     private static EncodedTransaction transaction(int account, int lane, long sequence, long validUntil, String call) {
         MockSigner signer = MockSigner.numbered(account);
-        return TransactionCodec.encode(TransactionCodec.sign(
+        return EncodedTransaction.of(TransactionCodec.sign(
                 Transaction.builder(Hash.ZERO, AccountCodec.idOf(signer.publicKey()))
                         .place(lane, sequence)
                         .validUntil(Instant.ofEpochMilli(validUntil))
@@ -250,7 +250,7 @@ class MempoolTest {
     void strangerCannotTakeTheNumbersThatAnAccountHasYetToReach() {
         Transaction ahead = transaction(1, 3).transaction().body();
         EncodedTransaction forged =
-                TransactionCodec.encode(TransactionCodec.sign(ahead, List.of(MockSigner.numbered(2))));
+                EncodedTransaction.of(TransactionCodec.sign(ahead, List.of(MockSigner.numbered(2))));
         assertThat(reason(add(forged))).isEqualTo(Reason.WRONG_SIGNERS);
         assertThat(add(transaction(1, 3))).isEqualTo(new Admission.Added(false));
     }

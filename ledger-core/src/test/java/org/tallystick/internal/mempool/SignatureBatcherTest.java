@@ -12,14 +12,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.codec.TransactionDecoder;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.TransactionDecoder;
+import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -217,7 +217,7 @@ class SignatureBatcherTest {
             spoilt[40] ^= 1;
             signed = new SignedTransaction(body, List.of(new TransactionSignature(witness.key(), Bytes.wrap(spoilt))));
         }
-        return TransactionCodec.encode(signed);
+        return EncodedTransaction.of(signed);
     }
 
     private class Waiting implements SignatureBatcher.Entry {

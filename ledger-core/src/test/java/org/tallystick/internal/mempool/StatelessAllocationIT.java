@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.codec.TransactionDecoder;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.TransactionDecoder;
+import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -122,7 +122,7 @@ class StatelessAllocationIT {
                 .call(TokenContract.ID, call)
                 .resourceLimit(10_000)
                 .build();
-        return TransactionCodec.encode(TransactionCodec.sign(body, List.of(signer)))
+        return EncodedTransaction.of(TransactionCodec.sign(body, List.of(signer)))
                 .bytes()
                 .toArray();
     }

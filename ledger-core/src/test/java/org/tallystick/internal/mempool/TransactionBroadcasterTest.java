@@ -8,10 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.sync.BlockAnnouncer;
@@ -86,8 +85,8 @@ class TransactionBroadcasterTest {
     @Test
     void whatIsFinalSoonIsPushedToTheValidatorsAndNotAnnounced() {
         Generators generators = new Generators(1);
-        EncodedTransaction quick = TransactionCodec.encode(generators.signedTransaction());
-        EncodedTransaction slow = TransactionCodec.encode(generators.signedTransaction());
+        EncodedTransaction quick = EncodedTransaction.of(generators.signedTransaction());
+        EncodedTransaction slow = EncodedTransaction.of(generators.signedTransaction());
         held.add(slow.id());
         spreader.fresh(quick);
         spreader.fresh(slow);
@@ -100,8 +99,8 @@ class TransactionBroadcasterTest {
     @Test
     void whatCameFromAValidatorWaitsAndWhatCameFromAnObserverDoesNot() {
         Generators generators = new Generators(1);
-        EncodedTransaction direct = TransactionCodec.encode(generators.signedTransaction());
-        EncodedTransaction roundabout = TransactionCodec.encode(generators.signedTransaction());
+        EncodedTransaction direct = EncodedTransaction.of(generators.signedTransaction());
+        EncodedTransaction roundabout = EncodedTransaction.of(generators.signedTransaction());
         spreader.passOn(VALIDATOR, direct);
         spreader.passOn(OBSERVER, roundabout);
         assertThat(network.published).containsExactly(roundabout.id());
@@ -111,7 +110,7 @@ class TransactionBroadcasterTest {
     void eachWaitsForAllOfItsTime() {
         Generators generators = new Generators(1);
         for (int i = 0; i < 5; i++) {
-            EncodedTransaction transaction = TransactionCodec.encode(generators.signedTransaction());
+            EncodedTransaction transaction = EncodedTransaction.of(generators.signedTransaction());
             held.add(transaction.id());
             spreader.fresh(transaction);
             scheduler.run(SECOND / 10); // two are on their way to it at any time

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.members.Payer;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Payers;
@@ -81,7 +81,7 @@ class UnpaidPlacesTest {
                 .call(new ContractId("token"), Bytes.EMPTY)
                 .resourceLimit(1_000)
                 .build();
-        return TransactionCodec.encode(TransactionCodec.sign(body, List.of(MockSigner.numbered(account))));
+        return EncodedTransaction.of(TransactionCodec.sign(body, List.of(MockSigner.numbered(account))));
     }
 
     /** Sends until a transaction is rejected, and returns how many were accepted. */

@@ -86,7 +86,8 @@ class CallbacksTest {
             if (request.size() == 0) {
                 block();
             }
-            return Bytes.utf8(ledger.nextSequence(account.id(), 0).join().toString());
+            return Bytes.utf8(
+                    ledger.state().nextSequence(account.id(), 0).join().toString());
         }
     }
 
@@ -109,7 +110,10 @@ class CallbacksTest {
     @Test
     void aCallbackMayWaitForTheNextAnswer() {
         assertThat(issue().thenApply(first -> issue().join())).succeedsWithin(SOON);
-        assertThat(ledger.block(0).thenApply(block -> ledger.block(1).join())).succeedsWithin(SOON);
+        assertThat(ledger.chain()
+                        .block(0)
+                        .thenApply(block -> ledger.chain().block(1).join()))
+                .succeedsWithin(SOON);
         assertThat(issue()).succeedsWithin(SOON);
     }
 
@@ -127,16 +131,16 @@ class CallbacksTest {
     @Test
     void aListenerThatBlocksHoldsUpNoOtherAndNoAnswer() {
         List<Long> heard = new CopyOnWriteArrayList<>();
-        ledger.subscribe(0, block -> block());
-        ledger.subscribe(0, block -> heard.add(block.height()));
+        ledger.chain().subscribe(0, block -> block());
+        ledger.chain().subscribe(0, block -> heard.add(block.height()));
         assertThat(issue()).succeedsWithin(SOON);
         await().until(() -> heard.size() == ledger.head().height() + 1);
     }
 
     @Test
     void aContractMayWaitInAQueryForAnotherAnswerOrForEver() {
-        assertThat(ledger.query(ASKING, Bytes.utf8("ask"))).succeedsWithin(SOON);
-        CompletableFuture<QueryResult> blocked = ledger.query(ASKING, Bytes.EMPTY);
+        assertThat(ledger.state().query(ASKING, Bytes.utf8("ask"))).succeedsWithin(SOON);
+        CompletableFuture<QueryResult> blocked = ledger.state().query(ASKING, Bytes.EMPTY);
         assertThat(issue()).succeedsWithin(SOON);
         assertThat(CompletableFuture.runAsync(ledger::close)).succeedsWithin(Duration.ofSeconds(3));
         assertThat(blocked).failsWithin(SOON);
@@ -144,11 +148,11 @@ class CallbacksTest {
 
     @Test
     void closingWaitsForNoCallbackAndEndsWhatTheyWaitFor() {
-        ledger.subscribe(0, block -> block());
+        ledger.chain().subscribe(0, block -> block());
         CompletableFuture<SubmitResult> first = issue();
         first.thenRun(this::block);
         CompletableFuture<Boolean> waiting = new CompletableFuture<>();
-        Subscription idle = ledger.subscribe(1_000, block -> {});
+        Subscription idle = ledger.chain().subscribe(1_000, block -> {});
         issue().thenRun(() ->
                 waiting.complete(idle.ended().handle((none, end) -> end != null).join()));
         assertThat(first).succeedsWithin(SOON);
@@ -164,10 +168,10 @@ class CallbacksTest {
     void anyCallbackMayCloseTheLedger() {
         List<Consumer<Runnable>> places = List.of(
                 close -> issue().thenRun(close),
-                close -> ledger.block(0).thenRun(close),
-                close -> ledger.subscribe(0, block -> close.run()),
+                close -> ledger.chain().block(0).thenRun(close),
+                close -> ledger.chain().subscribe(0, block -> close.run()),
                 close -> {
-                    Subscription other = ledger.subscribe(0, block -> {
+                    Subscription other = ledger.chain().subscribe(0, block -> {
                         throw new AssertionError("made for the test");
                     });
                     other.ended().whenComplete((none, thrown) -> close.run());
@@ -189,17 +193,17 @@ class CallbacksTest {
 
     @Test
     void endedSubscriptionsSayWhy() {
-        Subscription throwing = ledger.subscribe(0, block -> {
+        Subscription throwing = ledger.chain().subscribe(0, block -> {
             throw new AssertionError("made for the test");
         });
         assertEnded(throwing, AssertionError.class);
-        Subscription given = ledger.subscribe(0, block -> {});
+        Subscription given = ledger.chain().subscribe(0, block -> {});
         given.close();
         assertThat(given.ended()).succeedsWithin(SOON);
-        Subscription open = ledger.subscribe(0, block -> {});
+        Subscription open = ledger.chain().subscribe(0, block -> {});
         ledger.close();
         assertEnded(open, LedgerClosedException.class);
-        assertEnded(ledger.subscribe(0, block -> {}), LedgerClosedException.class);
+        assertEnded(ledger.chain().subscribe(0, block -> {}), LedgerClosedException.class);
     }
 
     @Test
@@ -207,16 +211,16 @@ class CallbacksTest {
         ledger.close();
         ledger = SoloLedger.open(solo.config(), Retention.ofBlocks(Retention.MIN_BLOCKS));
         account = ledger.account(MockSigner.numbered(1));
-        Subscription slow = ledger.subscribe(0, block -> block());
+        Subscription slow = ledger.chain().subscribe(0, block -> block());
         while (ledger.head().height() < Retention.MIN_BLOCKS + 10) {
             assertThat(issue()).succeedsWithin(SOON);
         }
-        assertThatThrownBy(() -> ledger.subscribe(0, block -> {}))
+        assertThatThrownBy(() -> ledger.chain().subscribe(0, block -> {}))
                 .isInstanceOfSatisfying(BlocksNotKeptException.class, rejected -> {
                     assertThat(rejected.firstKept()).isBetween(1L, 20L);
                     assertThat(rejected).hasMessageContaining("from " + rejected.firstKept() + " on");
                     List<Long> heard = new CopyOnWriteArrayList<>();
-                    ledger.subscribe(rejected.firstKept(), block -> heard.add(block.height()));
+                    ledger.chain().subscribe(rejected.firstKept(), block -> heard.add(block.height()));
                     await().until(() -> heard.contains(ledger.head().height()));
                     assertThat(heard.get(0)).isEqualTo(rejected.firstKept());
                 });

@@ -111,7 +111,7 @@ class ContractFaultTest {
                 .isInstanceOfSatisfying(
                         SubmitResult.Rejected.class,
                         rejected -> assertThat(rejected.rejection().reason()).isEqualTo(Rejection.Reason.BAD_CALL));
-        assertThat(ledger.query(ODD, fault.whenExecuted()))
+        assertThat(ledger.state().query(ODD, fault.whenExecuted()))
                 .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()
                 .withMessageContaining("contract odd failed on the query");

@@ -102,7 +102,9 @@ class GivenUpNodeTest {
         issue(account).get();
         awaitStall();
         CompletableFuture<SubmitResult> waiting = issue(account);
-        ledger.nextSequence(account.id(), 1).get(); // asked after the call did, so the call has been rejected by now
+        ledger.state()
+                .nextSequence(account.id(), 1)
+                .get(); // asked after the call did, so the call has been rejected by now
         ledger.close();
         assertThat(waiting.get())
                 .isInstanceOfSatisfying(

@@ -22,8 +22,8 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 @Timeout(30)
 class HealthWatchTest {

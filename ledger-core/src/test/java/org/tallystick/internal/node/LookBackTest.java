@@ -51,7 +51,7 @@ class LookBackTest {
             for (int i = 0; i < 10; i++) {
                 call(ledger, 0);
             }
-            FinalBlock fifth = ledger.block(5).get(10, TimeUnit.SECONDS).orElseThrow();
+            FinalBlock fifth = ledger.chain().block(5).get(10, TimeUnit.SECONDS).orElseThrow();
             Hash hash = HeaderCodec.hash(fifth.block().header());
             disk.makeUnreadable(ColumnFamily.HEADERS, height(5));
             SubmitResult.Final ended = (SubmitResult.Final) call(ledger, 5);

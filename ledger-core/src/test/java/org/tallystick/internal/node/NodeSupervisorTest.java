@@ -48,7 +48,7 @@ class NodeSupervisorTest {
     void open() {
         ledger = solo.openReviving();
         account = ledger.account(alice);
-        ledger.subscribe(0, block -> heard.add(block.height()));
+        ledger.chain().subscribe(0, block -> heard.add(block.height()));
     }
 
     @AfterEach
@@ -78,7 +78,7 @@ class NodeSupervisorTest {
                         .boxed()
                         .toList());
         for (Receipt receipt : acknowledged) {
-            assertThat(ledger.transaction(receipt.transactionId()).get(5, TimeUnit.SECONDS))
+            assertThat(ledger.chain().transaction(receipt.transactionId()).get(5, TimeUnit.SECONDS))
                     .isPresent();
         }
         ledger.close();
@@ -93,7 +93,7 @@ class NodeSupervisorTest {
         assertThat(issue()).isInstanceOf(SubmitResult.Indeterminate.class);
         assertStalled();
         long height = ledger.head().height();
-        assertThat(ledger.block(height).get(5, TimeUnit.SECONDS)).isPresent(); // reading goes on
+        assertThat(ledger.chain().block(height).get(5, TimeUnit.SECONDS)).isPresent(); // reading goes on
         disk.faults(StorageFaults.NONE);
         await().until(() -> ledger.health().isRunning());
         assertThat(issue()).isInstanceOf(SubmitResult.Final.class);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.accounts.AccountsContract.Keys;
 import org.tallystick.contract.accounts.AccountsContract.StopRecovery;
@@ -34,7 +34,7 @@ class PendingObjectionTest {
     }
 
     private SignedTransaction objectionWithoutResources(long sequence) {
-        ContractRecords records = network.ledger.records(StopRecovery.class);
+        ContractCodec records = network.ledger.state().codec(StopRecovery.class);
         Transaction body = Transaction.builder(network.ledger.chainId(), id(ASSEN))
                 .place(0, sequence)
                 .validUntil(Instant.now().plusSeconds(600))
@@ -60,6 +60,7 @@ class PendingObjectionTest {
                 .receiptOrThrow();
 
         assertThat(result).succeedsWithin(Duration.ofSeconds(60)).isInstanceOf(SubmitResult.Final.class);
-        assertThat(network.ledger.payerOf(objection.body()).isReserved()).isFalse();
+        assertThat(network.ledger.state().payerOf(objection.body()).isReserved())
+                .isFalse();
     }
 }

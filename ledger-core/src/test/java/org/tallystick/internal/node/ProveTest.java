@@ -84,7 +84,8 @@ class ProveTest {
         long head = ledger.head().height();
         for (long height = 0; height <= head; height++) {
             VerificationResult.Verified verdict = proven(ProofRequest.block(height));
-            assertThat(ledger.block(verdict.subject())
+            assertThat(ledger.chain()
+                            .block(verdict.subject())
                             .get(10, TimeUnit.SECONDS)
                             .orElseThrow()
                             .height())
@@ -101,7 +102,7 @@ class ProveTest {
         issue(11);
         TokenContract token = new TokenContract();
         var balance = new TokenContract.BalanceOf(asset, aliceId);
-        ProofRequest request = ProofRequest.answer(token.id(), token.records().encode(balance));
+        ProofRequest request = ProofRequest.answer(token.id(), token.codec().encode(balance));
         assertThat(proven(request).answer(token, balance)).isEqualTo(Amount.of(111));
         assertThatExceptionOfType(LedgerException.class)
                 .isThrownBy(() -> proven(request).answer(token, new TokenContract.BalanceOf(asset, bobId)))

@@ -83,7 +83,7 @@ class QuotaTest {
     }
 
     private SubmitResult send(int account, Call<?> call) {
-        long sequence = network.ledger.nextSequence(id(account), 0).join();
+        long sequence = network.ledger.state().nextSequence(id(account), 0).join();
         return network.submit(account, 0, sequence, call).join();
     }
 
@@ -92,8 +92,9 @@ class QuotaTest {
     }
 
     private Payer payerOf(int account, Call<?> call) {
-        return network.ledger.payerOf(
-                network.sign(account, 0, 0, call, Instant.now()).body());
+        return network.ledger
+                .state()
+                .payerOf(network.sign(account, 0, 0, call, Instant.now()).body());
     }
 
     @Test

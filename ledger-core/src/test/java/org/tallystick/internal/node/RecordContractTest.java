@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.Announced;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.FinalEvent;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.RevertedException;
@@ -153,19 +153,20 @@ class RecordContractTest {
     @Test
     void whatDidNotBecomeFinalIsNoRevert() {
         var unknown = new SubmitResult.Indeterminate(Hash.ZERO, "the node was closed");
-        var result = new CallResult<>(unknown, new Bell.Ring(asset), ledger.records(Bell.Ring.class), ledger::records);
+        var result = new CallResult<>(
+                unknown, new Bell.Ring(asset), ledger.state().codec(Bell.Ring.class), ledger.state()::codec);
         assertThatExceptionOfType(SubmitException.class)
                 .isThrownBy(result::resultOrThrow)
                 .returns(unknown, SubmitException::result);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ledger.records(RecordContractTest.class))
+                .isThrownBy(() -> ledger.state().codec(RecordContractTest.class))
                 .withMessageContaining("the ledger lists no contract with");
     }
 
     @Test
     void aStatementCountsOnceForWhatItWasSignedFor() throws Exception {
         Instant later = ledger.head().timestamp().plusSeconds(600);
-        var records = ledger.records(Bell.RingFor.class);
+        var records = ledger.state().codec(Bell.RingFor.class);
         Bell.Leave leave = new Bell.Leave(asset, 7, later);
         Signed<Bell.Leave> signed = records.sign(ledger.chainId(), leave, alice.id(), ALICE);
         assertThat(call(bob, new Bell.RingFor(signed))).isEqualTo(1);
@@ -194,11 +195,11 @@ class RecordContractTest {
         for (int i = 0; i < 3; i++) {
             call(alice, new Bell.Ring(asset));
         }
-        BlockingQueue<Announced<Bell.Rang>> heard = new LinkedBlockingQueue<>();
-        ledger.subscribe(Bell.Rang.class, Announced.Position.START, heard::add);
+        BlockingQueue<FinalEvent<Bell.Rang>> heard = new LinkedBlockingQueue<>();
+        ledger.subscribe(Bell.Rang.class, FinalEvent.Position.START, heard::add);
         assertThat(heard.poll(20, TimeUnit.SECONDS).event().times()).isEqualTo(1);
-        Announced.Position second = heard.poll(20, TimeUnit.SECONDS).at();
-        BlockingQueue<Announced<Bell.Rang>> again = new LinkedBlockingQueue<>();
+        FinalEvent.Position second = heard.poll(20, TimeUnit.SECONDS).at();
+        BlockingQueue<FinalEvent<Bell.Rang>> again = new LinkedBlockingQueue<>();
         ledger.subscribe(Bell.Rang.class, second.next(), again::add);
         assertThat(again.poll(20, TimeUnit.SECONDS).event().times()).isEqualTo(3);
     }
@@ -211,7 +212,7 @@ class RecordContractTest {
                 .resultOrThrow();
         var held = (Claim.Held) proof.claims().get(0);
         assertThat(ContractSchema.parse(held.value().orElseThrow().toUtf8()))
-                .isEqualTo(new Bell().records().schema());
+                .isEqualTo(new Bell().codec().schema());
     }
 
     /** The same name and version with another call. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.Announced.Position;
+import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.HistoryMismatchException;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Subscription;
@@ -48,17 +48,17 @@ class ResumedSubscriptionTest {
     }
 
     private Subscription resume(Position from) {
-        return ledger.subscribe(from, block -> heard.add(block.height()));
+        return ledger.chain().subscribe(from, block -> heard.add(block.height()));
     }
 
     @Test
     void resumesAfterABlockOfThisChain() {
         growTo(3);
 
-        resume(Position.after(1, ledger.blockHash(1).join().orElseThrow()));
+        resume(Position.after(1, ledger.chain().blockHash(1).join().orElseThrow()));
 
         await().untilAsserted(() -> assertThat(heard).startsWith(2L, 3L));
-        assertThat(ledger.blockHash(1_000).join()).isEmpty();
+        assertThat(ledger.chain().blockHash(1_000).join()).isEmpty();
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Reason;
@@ -158,7 +158,7 @@ final class SharedLedger implements AutoCloseable {
     }
 
     SignedTransaction sign(int account, int lane, long sequence, Call<?> call, Instant validUntil) {
-        ContractRecords records = ledger.records(call.getClass());
+        ContractCodec records = ledger.state().codec(call.getClass());
         Transaction body = Transaction.builder(ledger.chainId(), id(account))
                 .place(lane, sequence)
                 .validUntil(validUntil)

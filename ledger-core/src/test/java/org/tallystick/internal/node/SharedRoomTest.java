@@ -23,7 +23,7 @@ import org.tallystick.api.Rejection.Reason;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.SharedLedger.Shelf;
 import org.tallystick.model.Receipt;
@@ -180,7 +180,7 @@ class SharedRoomTest {
     void aForgedCopyOfAPendingCallDoesNotFreeItsLane() {
         try (SharedLedger network = new SharedLedger(MempoolLimits.DEFAULT)) {
             network.pause();
-            ContractRecords records = network.ledger.records(Shelf.Take.class);
+            ContractCodec records = network.ledger.state().codec(Shelf.Take.class);
             Supplier<SignedTransaction> next = () -> network.as(ASSEN)
                     .signTransaction(records.id(), records.encode(SMALL), Duration.ofMinutes(10))
                     .join();

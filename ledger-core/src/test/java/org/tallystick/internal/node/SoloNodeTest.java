@@ -168,12 +168,12 @@ class SoloNodeTest {
         assertThat(moved.height()).isGreaterThan(issued.height());
         assertThat(ledger.query(new TokenContract.BalanceOf(asset, bobId)).get())
                 .isEqualTo(Amount.of(30));
-        FinalBlock block = ledger.block(moved.height()).get().orElseThrow();
+        FinalBlock block = ledger.chain().block(moved.height()).get().orElseThrow();
         assertThat(block.receipts()).contains(moved);
-        assertThat(ledger.block(block.hash()).get()).contains(block);
-        assertThat(ledger.transaction(moved.transactionId()).get()).contains(transfer);
-        assertThat(ledger.status(moved.transactionId()).get()).isEqualTo(new TransactionStatus.Final(moved));
-        assertThat(ledger.nextSequence(aliceId, 0).get()).isEqualTo(2);
+        assertThat(ledger.chain().block(block.hash()).get()).contains(block);
+        assertThat(ledger.chain().transaction(moved.transactionId()).get()).contains(transfer);
+        assertThat(ledger.chain().status(moved.transactionId()).get()).isEqualTo(new TransactionStatus.Final(moved));
+        assertThat(ledger.state().nextSequence(aliceId, 0).get()).isEqualTo(2);
     }
 
     @Test
@@ -226,10 +226,11 @@ class SoloNodeTest {
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
         CompletableFuture<SubmitResult> third = ledger.submit(sign(ledger, 2, TOKEN, issue)); // waits for 0 and 1
         CompletableFuture<SubmitResult> second = ledger.submit(sign(ledger, 1, TOKEN, issue));
-        await().until(() ->
-                ledger.status(TransactionCodec.id(sign(ledger, 9, TOKEN, issue).body()))
-                                .get()
-                        instanceof TransactionStatus.Unknown);
+        await().until(() -> ledger.chain()
+                        .status(TransactionCodec.id(
+                                sign(ledger, 9, TOKEN, issue).body()))
+                        .get()
+                instanceof TransactionStatus.Unknown);
         await().until(() -> reason(ledger.submit(sign(ledger, 3, TOKEN, issue))) == Reason.POOL_FULL);
         assertThat(third).isNotDone();
         assertThat(second).isNotDone();
@@ -256,8 +257,8 @@ class SoloNodeTest {
     void subscriptionGivesEveryBlockOnceInOrderAndAThrowingListenerEndsAlone() throws Exception {
         Ledger ledger = open(new SoloLedger());
         List<Long> heard = new CopyOnWriteArrayList<>();
-        Subscription good = ledger.subscribe(0, block -> heard.add(block.height()));
-        Subscription bad = ledger.subscribe(0, block -> {
+        Subscription good = ledger.chain().subscribe(0, block -> heard.add(block.height()));
+        Subscription bad = ledger.chain().subscribe(0, block -> {
             throw new IllegalStateException("listener");
         });
         for (int i = 0; i < 5; i++) {
@@ -285,7 +286,8 @@ class SoloNodeTest {
         first.close();
         Ledger second = open(new SoloLedger().storage(storage));
         assertThat(second.head()).isEqualTo(head);
-        assertThat(second.status(receipt.transactionId()).get()).isEqualTo(new TransactionStatus.Final(receipt));
+        assertThat(second.chain().status(receipt.transactionId()).get())
+                .isEqualTo(new TransactionStatus.Final(receipt));
         assertThat(receipt(second.submit(sign(second, 1, TOKEN, TokenCalls.transfer(asset, bobId, 5))))
                         .succeeded())
                 .isTrue();
@@ -301,13 +303,13 @@ class SoloNodeTest {
                 .failsWithin(java.time.Duration.ofSeconds(1))
                 .withThrowableThat()
                 .withCauseInstanceOf(LedgerClosedException.class);
-        assertThat(ledger.block(0)).isCompletedExceptionally();
+        assertThat(ledger.chain().block(0)).isCompletedExceptionally();
     }
 
     @Test
     void closeFromAListenerDoesNotDeadlock() throws Exception {
         Ledger ledger = open(new SoloLedger());
-        ledger.subscribe(1, block -> ledger.close());
+        ledger.chain().subscribe(1, block -> ledger.close());
         SubmitResult result = ledger.submit(sign(ledger, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5)))
                 .get(10, TimeUnit.SECONDS);
         assertThat(result).isInstanceOfAny(SubmitResult.Final.class, SubmitResult.Indeterminate.class);
@@ -387,7 +389,7 @@ class SoloNodeTest {
         Ledger ledger = open(new SoloLedger());
         for (int i = 0; i < 20; i++) {
             List<Long> heard = new CopyOnWriteArrayList<>();
-            Subscription subscription = ledger.subscribe(0, block -> heard.add(block.height()));
+            Subscription subscription = ledger.chain().subscribe(0, block -> heard.add(block.height()));
             await().until(() -> heard.size() == 1);
             subscription.close();
         }

@@ -16,6 +16,8 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerChain;
+import org.tallystick.api.LedgerState;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
@@ -57,8 +59,9 @@ class SigningAccountClientTest {
 
     private final Ledger ledger = (Ledger) Proxy.newProxyInstance(
             getClass().getClassLoader(),
-            new Class<?>[] {Ledger.class},
+            new Class<?>[] {Ledger.class, LedgerChain.class, LedgerState.class},
             (proxy, method, args) -> switch (method.getName()) {
+                case "chain", "state" -> proxy;
                 case "health" -> new Health.Starting();
                 case "chainId" -> Hash.ZERO;
                 case "head" -> new BlockRef(1, Hash.ZERO, Hash.ZERO, Instant.ofEpochMilli(1));

@@ -86,7 +86,7 @@ class BackupTest {
         restore(file, restored);
         try (Ledger ledger = solo.storage(restored).open()) {
             assertThat(ledger.head()).isEqualTo(saved);
-            assertThat(ledger.transaction(early.transactionId()).get(10, TimeUnit.SECONDS))
+            assertThat(ledger.chain().transaction(early.transactionId()).get(10, TimeUnit.SECONDS))
                     .isPresent();
             assertThat(last(issue(ledger, 3)).height()).isGreaterThan(saved.height());
         }

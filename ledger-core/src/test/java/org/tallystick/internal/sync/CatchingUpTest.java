@@ -18,12 +18,13 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.BlockCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.chain.StoredBlock;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.node.NodeFactory;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -104,7 +105,7 @@ class CatchingUpTest {
             return new StoredBlock(
                     block.header(),
                     BlockCodec.encodeBody(
-                            transactions.stream().map(TransactionCodec::encode).toList()),
+                            transactions.stream().map(EncodedTransaction::of).toList()),
                     block.certificate());
         } catch (MalformedException e) {
             throw new AssertionError(e);
@@ -133,11 +134,12 @@ class CatchingUpTest {
             assertThat(result.receiptOrThrow().succeeded()).isTrue();
         }
         for (long height = 1; height <= source.head().height(); height++) {
-            FinalBlock block = source.block(height).get(10, TimeUnit.SECONDS).orElseThrow();
+            FinalBlock block =
+                    source.chain().block(height).get(10, TimeUnit.SECONDS).orElseThrow();
             chain.add(new StoredBlock(
                     HeaderCodec.encode(block.block().header()),
                     BlockCodec.encodeBody(block.block().transactions().stream()
-                            .map(TransactionCodec::encode)
+                            .map(EncodedTransaction::of)
                             .toList()),
                     CERTIFICATE));
         }
@@ -171,8 +173,8 @@ class CatchingUpTest {
         await().atMost(Duration.ofSeconds(30)).until(() -> follower.head().height() == chain.size());
         assertThat(follower.head().hash()).isEqualTo(source.head().hash());
         for (long height = 1; height <= chain.size(); height++) {
-            assertThat(follower.block(height).join())
-                    .isEqualTo(source.block(height).join());
+            assertThat(follower.chain().block(height).join())
+                    .isEqualTo(source.chain().block(height).join());
         }
         follower.close();
         assertThat(NodeFactory.verify(storage, new SoloLedger().genesis(), true).clean())

@@ -19,9 +19,9 @@ import org.tallystick.api.Health;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.StoreReport.BadOldState;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.testkit.node.SoloLedger;
 
@@ -84,7 +84,7 @@ class KnownDamageTest extends RepairBench {
         reopen(false);
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         disk.makeUnreadable(ColumnFamily.BODIES, key(30));
-        assertThat(node.block(20)).failsWithin(Duration.ofSeconds(10));
+        assertThat(node.chain().block(20)).failsWithin(Duration.ofSeconds(10));
         assertThat(damage().left()).isNotEmpty().allMatch(BadBlock.class::isInstance);
         await().untilAsserted(
                         () -> assertThat(damage().count()).isEqualTo(2)); // everything was looked through after that
@@ -107,7 +107,7 @@ class KnownDamageTest extends RepairBench {
         assertThat(damage().isNone()).isFalse();
         peers.connect(FIRST, RepairBench::honestly);
         await().until(() -> damage().isNone());
-        assertThat(node.block(20).get(10, TimeUnit.SECONDS)).isPresent();
+        assertThat(node.chain().block(20).get(10, TimeUnit.SECONDS)).isPresent();
     }
 
     @Test

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.codec.BlockCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.chain.StoredBlock;
+import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -74,7 +74,8 @@ class NodeAndPeersTest {
 
     @Test
     void certifiedBlockThatBreaksARuleHereFailsTheNode() throws Exception {
-        BlockHeader genesis = ledger.block(0).get().orElseThrow().block().header();
+        BlockHeader genesis =
+                ledger.chain().block(0).get().orElseThrow().block().header();
         BlockHeader header = new BlockHeader(
                 ledger.chainId(),
                 1,

@@ -68,8 +68,8 @@ class OldBlocksTest extends RepairBench {
         beginAnewFrom(40);
         openNode();
         peers.connect(FIRST, RepairBench::honestly);
-        assertThat(node.block(40).get(10, TimeUnit.SECONDS)).isEmpty();
-        await().until(() -> node.block(0).get(10, TimeUnit.SECONDS).isPresent());
+        assertThat(node.chain().block(40).get(10, TimeUnit.SECONDS)).isEmpty();
+        await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().findings()).isEmpty();
         assertThat(peers.asked).hasSize(2); // those of 20 and 19 came together
         node.close();
@@ -88,7 +88,7 @@ class OldBlocksTest extends RepairBench {
         beginAnewFrom(40);
         openNode();
         peers.connect(FIRST, RepairBench::honestly);
-        await().until(() -> node.block(0).get(10, TimeUnit.SECONDS).isPresent());
+        await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(peers.asked).hasSize(10);
     }
 
@@ -105,9 +105,9 @@ class OldBlocksTest extends RepairBench {
         Retention age =
                 Retention.ofAge(Duration.ofMillis(350)).withoutHistoricalState(); // a block is made each millisecond
         node = SoloLedger.open(new SoloLedger().storage(disk).transport(peers).config(), age);
-        await().until(() -> node.block(50).get(10, TimeUnit.SECONDS).isPresent());
+        await().until(() -> node.chain().block(50).get(10, TimeUnit.SECONDS).isPresent());
         await().during(Duration.ofMillis(200))
-                .until(() -> node.block(48).get(10, TimeUnit.SECONDS).isEmpty());
+                .until(() -> node.chain().block(48).get(10, TimeUnit.SECONDS).isEmpty());
         assertThat(peers.asked).isEmpty();
     }
 
@@ -116,8 +116,8 @@ class OldBlocksTest extends RepairBench {
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         beginAnewFrom(40);
         openNode();
-        await().until(() -> node.block(21).get(10, TimeUnit.SECONDS).isPresent());
-        assertThat(node.block(20).get(10, TimeUnit.SECONDS)).isEmpty();
+        await().until(() -> node.chain().block(21).get(10, TimeUnit.SECONDS).isPresent());
+        assertThat(node.chain().block(20).get(10, TimeUnit.SECONDS)).isEmpty();
         assertThat(repair().sound()).isTrue();
         node.close();
         try (LedgerStore store = disk.open(GenesisCodec.chainId(GENESIS), FinalChain.SCHEMA_VERSION)) {
@@ -128,7 +128,7 @@ class OldBlocksTest extends RepairBench {
         assertThat(NodeFactory.verify(disk, GENESIS, true).clean()).isTrue();
         openNode();
         peers.connect(FIRST, RepairBench::honestly);
-        await().until(() -> node.block(0).get(10, TimeUnit.SECONDS).isPresent());
+        await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().findings()).isEmpty();
     }
 }

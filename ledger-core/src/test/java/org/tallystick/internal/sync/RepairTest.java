@@ -189,12 +189,12 @@ class RepairTest extends RepairBench {
     @Test
     void blockThatIsAskedForIsRepairedBeforeItIsGiven() throws Exception {
         peers.connect(FIRST, RepairBench::honestly);
-        Optional<FinalBlock> before = node.block(12).get(10, TimeUnit.SECONDS);
+        Optional<FinalBlock> before = node.chain().block(12).get(10, TimeUnit.SECONDS);
         disk.makeUnreadable(ColumnFamily.BODIES, key(12));
         disk.makeUnreadable(ColumnFamily.RECEIPTS, key(12));
         disk.makeUnreadable(ColumnFamily.HEADERS, key(14)); // found by looking through everything after that
-        assertThat(node.block(12).get(10, TimeUnit.SECONDS)).isPresent().isEqualTo(before);
-        await().until(() -> node.block(14).get(10, TimeUnit.SECONDS).isPresent());
+        assertThat(node.chain().block(12).get(10, TimeUnit.SECONDS)).isPresent().isEqualTo(before);
+        await().until(() -> node.chain().block(14).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().clean()).isTrue();
         assertWhole();
     }
@@ -205,7 +205,8 @@ class RepairTest extends RepairBench {
         disk.makeUnreadable(ColumnFamily.BODIES, key(12));
         for (int i = 0; i < 20; i++) {
             assertThat(org.assertj.core.api.Assertions.catchThrowableOfType(
-                            ExecutionException.class, () -> node.block(12).get(10, TimeUnit.SECONDS)))
+                            ExecutionException.class,
+                            () -> node.chain().block(12).get(10, TimeUnit.SECONDS)))
                     .hasMessageContaining("rot");
         }
         assertThat(peers.asked).hasSizeLessThan(4);
@@ -237,7 +238,7 @@ class RepairTest extends RepairBench {
         peers.connect(FIRST, RepairBench::honestly);
         disk.makeUnreadable(ColumnFamily.BODIES, key(25));
         List<Long> heard = new ArrayList<>();
-        node.subscribe(20, block -> {
+        node.chain().subscribe(20, block -> {
             synchronized (heard) {
                 heard.add(block.height());
             }

@@ -11,12 +11,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
@@ -24,16 +23,18 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.crypto.MerkleFrontier;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.GenesisState;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.mempool.TransactionValidator;
+import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;
@@ -51,7 +52,6 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
-import org.tallystick.schema.SchemaEvolution;
 import org.tallystick.spi.consensus.EpochInfo;
 
 /**
@@ -137,7 +137,7 @@ public final class ContractBench {
                 .flatMap(Contract::asRecords)
                 .ifPresent(old -> next.asRecords()
                         .ifPresent(now -> SchemaEvolution.requireReadable(
-                                old.records().schema(), now.records().schema())));
+                                old.codec().schema(), now.codec().schema())));
         contracts.replaceAll(old -> old.id().equals(next.id()) ? next : old);
         registry = null;
     }
@@ -151,8 +151,8 @@ public final class ContractBench {
     public <R> R call(AccountId sender, Call<R> call) throws ContractRevert {
         RecordContract contract = of(call.getClass());
         try {
-            return contract.records()
-                    .answer(call, call(sender, contract, contract.records().encode(call)));
+            return contract.codec()
+                    .answer(call, call(sender, contract, contract.codec().encode(call)));
         } catch (MalformedException e) {
             throw new AssertionError("the contract cannot read its own answer", e);
         }
@@ -177,7 +177,7 @@ public final class ContractBench {
 
     /** Signs a statement for a contract that takes it. */
     public <T extends Statement> Signed<T> sign(AccountId account, T statement) {
-        ContractRecords records = of(statement.getClass()).records();
+        ContractCodec records = of(statement.getClass()).codec();
         return records.sign(chainId, statement, account, signer(account));
     }
 
@@ -188,7 +188,7 @@ public final class ContractBench {
             for (Contract<?> contract : contracts) {
                 if (contract.id().equals(event.contract()) && contract instanceof RecordContract records) {
                     try {
-                        events.add(records.records().event(event));
+                        events.add(records.codec().event(event));
                     } catch (MalformedException e) {
                         throw new AssertionError("the contract cannot read its own event", e);
                     }
@@ -247,7 +247,7 @@ public final class ContractBench {
         for (Contract<?> contract : contracts) {
             if (contract.id().equals(reverted.contract()) && contract instanceof RecordContract records) {
                 try {
-                    return new ContractRevert(records.records().reason(reverted));
+                    return new ContractRevert(records.codec().reason(reverted));
                 } catch (MalformedException e) {
                     return new ContractRevert(reverted.code(), e.getMessage());
                 }
@@ -262,7 +262,7 @@ public final class ContractBench {
      * @throws IllegalStateException when the ledger rejects it
      */
     public Receipt execute(SignedTransaction transaction) {
-        EncodedTransaction encoded = TransactionCodec.encode(transaction);
+        EncodedTransaction encoded = EncodedTransaction.of(transaction);
         TransactionValidator rules = rules();
         rules.checkForm(encoded).ifPresent(rejection -> {
             throw new IllegalStateException("the ledger rejects the call: " + rejection);

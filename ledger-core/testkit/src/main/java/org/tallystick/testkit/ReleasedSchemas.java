@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaEvolution;
 
 /**
  * Keeps the schema of each version of a contract as a file beside the tests, such as {@code guestbook-1.json}, and compares.
@@ -27,7 +27,7 @@ public final class ReleasedSchemas {
      * @throws AssertionError with the lines that differ, or when a file was written, which is to be committed
      */
     public static void check(RecordContract contract, Path directory) throws IOException, MalformedException {
-        ContractSchema schema = contract.records().schema().withoutLabels();
+        ContractSchema schema = contract.codec().schema().withoutLabels();
         Path file = file(directory, schema, schema.version());
         if (!Files.exists(file)) {
             Files.createDirectories(directory);

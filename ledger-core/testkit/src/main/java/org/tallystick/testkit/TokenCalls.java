@@ -1,6 +1,6 @@
 package org.tallystick.testkit;
 
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -9,7 +9,7 @@ import org.tallystick.model.Hash;
 
 /** The call bytes of token transactions, for those who build transactions themselves. */
 public final class TokenCalls {
-    private static final ContractRecords RECORDS = new TokenContract().records();
+    private static final ContractCodec RECORDS = new TokenContract().codec();
 
     private TokenCalls() {}
 

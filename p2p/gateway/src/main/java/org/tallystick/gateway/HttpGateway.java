@@ -21,9 +21,9 @@ import org.tallystick.gateway.internal.GatewayCertificate;
 import org.tallystick.gateway.internal.GatewayServer;
 import org.tallystick.gateway.internal.GatewaySettings;
 import org.tallystick.gateway.internal.TrustedProxies;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.LedgerException;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 /**
  * HTTP, JSON, event streams and a web page for a node. Configure it on one thread, then pass it to {@link LedgerBuilder#service}.

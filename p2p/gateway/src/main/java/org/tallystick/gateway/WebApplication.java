@@ -20,7 +20,7 @@ public interface WebApplication {
     /**
      * Answers {@code POST /app/OPERATION} with JSON, within the gateway's timeout. Called on several threads; must not block.
      *
-     * <p>The future may fail with {@link Refusal} or {@link RevertedException} (status 422), {@link IllegalArgumentException} (400),
+     * <p>The future may fail with {@link OperationRejectedException} or {@link RevertedException} (status 422), {@link IllegalArgumentException} (400),
      * or {@link LedgerBusyException} (503).
      *
      * @param caller has signed in and may use the scope {@code client}; the application decides what else it may do
@@ -29,9 +29,9 @@ public interface WebApplication {
     CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json);
 
     /** The application refuses an operation. The message is a constant, which the client gets as {@code reason}. */
-    final class Refusal extends RuntimeException {
+    final class OperationRejectedException extends RuntimeException {
         /** With a reason such as {@code WrongPin}. */
-        public Refusal(String reason) {
+        public OperationRejectedException(String reason) {
             super(reason);
         }
     }

@@ -255,7 +255,7 @@ class GatewayAccessTest extends GatewayFixture {
             public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
                 return operation.equals("size")
                         ? CompletableFuture.completedFuture(Bytes.utf8(caller + " " + json.size()))
-                        : CompletableFuture.failedFuture(new WebApplication.Refusal("NoSuchThing"));
+                        : CompletableFuture.failedFuture(new WebApplication.OperationRejectedException("NoSuchThing"));
             }
         });
         open();

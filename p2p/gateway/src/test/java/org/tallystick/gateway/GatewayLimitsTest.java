@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Transaction;
 import org.tallystick.projection.Grants;
@@ -146,7 +146,7 @@ class GatewayLimitsTest extends GatewayFixture {
         Transaction early = Transaction.builder(ledger.chainId(), Town.id(FAMILY))
                 .place(0, 1)
                 .validUntil(ledger.now().plusSeconds(100))
-                .call(new ContractId("grants"), new Grants().records().encode(new Grants.Withdraw(1)))
+                .call(new ContractId("grants"), new Grants().codec().encode(new Grants.Withdraw(1)))
                 .build();
         Object signature = ValueJson.scalar(
                 TransactionCodec.sign(early, List.of(FAMILY)).witnesses().get(0));

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -90,7 +90,7 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     private String signed(AccountId sender, PrivateKey key, int lane, long sequence, Call<?> call) {
-        ContractRecords records = ledger.records(call.getClass());
+        ContractCodec records = ledger.state().codec(call.getClass());
         Transaction body = Transaction.builder(ledger.chainId(), sender)
                 .place(lane, sequence)
                 .validUntil(ledger.now().plusSeconds(600))
@@ -309,7 +309,7 @@ class GatewaySharesTest extends GatewayFixture {
         AccountId stopper = Town.id(FAMILY);
         AccessContract.Holder role = new AccessContract.Holder(AccessContract.STOPPER, stopper, "delft");
         Town.decide(ledger, new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));
-        ContractRecords access = ledger.records(AccessContract.Resume.class);
+        ContractCodec access = ledger.state().codec(AccessContract.Resume.class);
 
         assertThat(List.of("delft", "delft/1", "delft/2"))
                 .map(name -> new AccessContract.Resume(new AccessContract.Veto("grants", name)))
@@ -318,7 +318,7 @@ class GatewaySharesTest extends GatewayFixture {
                         .validUntil(ledger.now())
                         .call(access.id(), access.encode(call))
                         .build())
-                .map(body -> ledger.payerOf(body).isReserved())
+                .map(body -> ledger.state().payerOf(body).isReserved())
                 .containsExactly(true, false, false);
     }
 

@@ -12,9 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType;
@@ -107,7 +108,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         requireStorable(text);
         if (type instanceof FieldType.Sequence) {
             try {
-                Object list = ValueJson.read(type, JsonText.parse(text));
+                Object list = JsonValueReader.read(type, JsonText.parse(text));
                 requireKnownConstants(type, list);
                 return jdbc(list);
             } catch (MalformedException e) {

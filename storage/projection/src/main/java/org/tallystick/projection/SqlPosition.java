@@ -126,7 +126,8 @@ final class SqlPosition {
     }
 
     static boolean isOnChain(Mark mark, Ledger ledger) {
-        return mark.height() >= 0 && ledger.blockHash(mark.height()).join().equals(Optional.of(mark.hash()));
+        return mark.height() >= 0
+                && ledger.chain().blockHash(mark.height()).join().equals(Optional.of(mark.hash()));
     }
 
     /**
@@ -141,7 +142,8 @@ final class SqlPosition {
             return OptionalLong.of(lastCommonBelow(last.get().height()));
         }
         if (last.isEmpty() && isForgottenAndUnknown(mark)) {
-            return OptionalLong.of(ledger.firstKept() - 1); // no hash vouches for any event that can be written again
+            return OptionalLong.of(
+                    ledger.chain().firstKept() - 1); // no hash vouches for any event that can be written again
         }
         boolean lost = mark.furthest() > head
                 ? mark.soleValidator() && isSoleValidator()
@@ -154,7 +156,7 @@ final class SqlPosition {
         return mark.height() < 0
                 && !mark.hash().equals(Hash.ZERO)
                 && loggedUpTo(Long.MAX_VALUE).isEmpty()
-                && ledger.block(mark.hash()).join().isEmpty();
+                && ledger.chain().block(mark.hash()).join().isEmpty();
     }
 
     private long lastCommonBelow(long lostHeight) throws SQLException {
@@ -184,7 +186,8 @@ final class SqlPosition {
     }
 
     private boolean isLost(LoggedBlock block) {
-        return ledger.blockHash(block.height())
+        return ledger.chain()
+                .blockHash(block.height())
                 .join()
                 .filter(here -> !here.equals(block.hash()))
                 .isPresent();

@@ -35,7 +35,8 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
@@ -43,7 +44,6 @@ import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 /**
  * Writes every table and event of the contracts into PostgreSQL or H2. Pass it to {@link LedgerBuilder#service}.
@@ -147,7 +147,7 @@ public final class SqlProjection implements Projection {
         List<SchemaDecoder> schemas = Stream.<Contract<?>>concat(builtIn, contracts.stream())
                 .flatMap(contract -> contract.asRecords().stream())
                 .sorted(Comparator.comparingInt(RecordContract::version))
-                .map(contract -> new SchemaDecoder(contract.records().schema()))
+                .map(contract -> new SchemaDecoder(contract.codec().schema()))
                 .toList();
         try (Connection connection = source.getConnection();
                 SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
@@ -296,7 +296,8 @@ public final class SqlProjection implements Projection {
                 SqlSession sql = new SqlSession(connection, prefix, LIST_TIMEOUT_MS)) {
             Mark mark = markOnChain(new SqlPosition(sql, ledger));
             long height = table.log() ? mark.events() : mark.height();
-            Hash block = ledger.blockHash(height)
+            Hash block = ledger.chain()
+                    .blockHash(height)
                     .join()
                     .orElseThrow(() -> new LedgerBusyException("its database is still being filled"));
             return new SqlSelect(sql, table, selection).read(height, block);

@@ -232,13 +232,13 @@ final class SqlWriter {
         List<LoggedBlock> logged = new ArrayList<>();
         int receipts = 0;
         while (done < last && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
-            Optional<FinalBlock> block = ledger.block(done + 1).join();
+            Optional<FinalBlock> block = ledger.chain().block(done + 1).join();
             if (block.isPresent()) {
                 write(block.get());
                 receipts += block.get().receipts().size();
                 logged.add(new LoggedBlock(++done, block.get().hash()));
             } else {
-                long pruned = Math.min(ledger.firstKept() - 1, last) - done;
+                long pruned = Math.min(ledger.chain().firstKept() - 1, last) - done;
                 if (pruned <= 0) {
                     throw new LedgerException("block " + (done + 1) + " cannot be read");
                 }

@@ -41,13 +41,13 @@ class H2ProjectionTest extends ProjectionContract {
         long calls = 0;
         try (Ledger ledger =
                 Town.node(directory).retention(Retention.ofBlocks(256)).open()) {
-            while (ledger.firstKept() < 2 && calls < 2_000) {
+            while (ledger.chain().firstKept() < 2 && calls < 2_000) {
                 Town.call(ledger, Town.grant(calls++, 1, ""));
             }
         }
         try (Ledger ledger = open()) {
             long skipped = inStep(ledger).lag().skippedBlocks();
-            assertThat(skipped).isPositive().isEqualTo(ledger.firstKept() - 1);
+            assertThat(skipped).isPositive().isEqualTo(ledger.chain().firstKept() - 1);
             assertThat(sql("select 1 from ledger_grants_given")).hasSize((int) calls);
             assertThat(sql("select min(block_height) from ledger_grants_given_events"))
                     .containsExactly("" + (skipped + 1));

@@ -23,18 +23,18 @@ import org.tallystick.api.Projection.Filter;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
-import org.tallystick.codec.JsonText;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
-import org.tallystick.schema.Binding;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
-import org.tallystick.schema.ValueCodec;
 import org.tallystick.schema.ValueJson;
 
 /** Writes random rows of a table, then compares what filters and orders give with a model in memory. */

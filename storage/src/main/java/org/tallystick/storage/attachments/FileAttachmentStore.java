@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.tallystick.crypto.OwnerOnlyFile;
-import org.tallystick.files.Interrupts;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /** Attachments as files in one directory, which is made when the first is written, and never again while this instance is in use. Leave it out of backups and snapshots. */

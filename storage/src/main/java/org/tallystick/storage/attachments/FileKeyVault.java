@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
-import org.tallystick.crypto.AesGcm;
-import org.tallystick.crypto.JdkProvider;
-import org.tallystick.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.spi.storage.KeyVault;
 
 /**

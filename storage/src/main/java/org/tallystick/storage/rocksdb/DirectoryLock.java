@@ -20,7 +20,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.spi.storage.StorageException;
 
 /**

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.files.Interrupts;
+import org.tallystick.internal.files.Interrupts;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Set;
-import org.tallystick.crypto.AesGcm;
-import org.tallystick.crypto.JdkProvider;
-import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.files.Interrupts;
+import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.StorageException;
 
 /** A file that says that a store exists. Its random content gives the code for the loss of that one store. */

@@ -18,7 +18,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.api.StateResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -36,7 +36,7 @@ class OldStateOfANodeTest {
     private static final AccountId BOB_ID =
             AccountCodec.idOf(MockSigner.numbered(2).publicKey());
     private static final Hash ASSET = TokenContract.assetId(ALICE_ID, "EUR");
-    private static final ContractRecords TOKEN = new TokenContract().records();
+    private static final ContractCodec TOKEN = new TokenContract().codec();
     private static final TokenContract.BalanceOf BALANCE = new TokenContract.BalanceOf(ASSET, BOB_ID);
 
     @TempDir
@@ -67,7 +67,9 @@ class OldStateOfANodeTest {
     }
 
     private static QueryResult ask(Ledger ledger, long height) throws Exception {
-        return ledger.query(TokenContract.ID, TOKEN.encode(BALANCE), height).get(20, TimeUnit.SECONDS);
+        return ledger.state()
+                .query(TokenContract.ID, TOKEN.encode(BALANCE), height)
+                .get(20, TimeUnit.SECONDS);
     }
 
     private void assertBalance(Ledger ledger, int index) throws Exception {
@@ -88,9 +90,9 @@ class OldStateOfANodeTest {
                 assertBalance(ledger, i);
             }
             assertThat(ask(ledger, ledger.head().height() + 1)).isInstanceOf(QueryResult.NotFinalYet.class);
-            assertThatThrownBy(() -> ledger.query(TokenContract.ID, Bytes.EMPTY, -1))
+            assertThatThrownBy(() -> ledger.state().query(TokenContract.ID, Bytes.EMPTY, -1))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThat(ledger.query(TokenContract.ID, Bytes.EMPTY, 5).get())
+            assertThat(ledger.state().query(TokenContract.ID, Bytes.EMPTY, 5).get())
                     .isInstanceOfSatisfying(
                             QueryResult.Reverted.class,
                             declined -> assertThat(declined.code()).isEqualTo("malformed-query"));
@@ -102,15 +104,16 @@ class OldStateOfANodeTest {
         try (Ledger ledger = open(Retention.ARCHIVE)) {
             payUntil(ledger, 5);
             Bytes lane = StateKeys.lane(ALICE_ID, 0);
-            StateResult.Found before =
-                    (StateResult.Found) ledger.state(StateKeys.LEDGER, lane, 0).get();
+            StateResult.Found before = (StateResult.Found)
+                    ledger.state().value(StateKeys.LEDGER, lane, 0).get();
             assertThat(before.value()).isEmpty();
             BlockRef third = heads.get(3);
             StateResult.Found later = (StateResult.Found)
-                    ledger.state(StateKeys.LEDGER, lane, third.height()).get();
+                    ledger.state().value(StateKeys.LEDGER, lane, third.height()).get();
             assertThat(later.value()).contains(Bytes.fromHex("0000000000000003"));
             assertThat(later.at()).isEqualTo(third);
-            assertThat(ledger.state(StateKeys.LEDGER, lane, 1_000).get()).isInstanceOf(StateResult.NotFinalYet.class);
+            assertThat(ledger.state().value(StateKeys.LEDGER, lane, 1_000).get())
+                    .isInstanceOf(StateResult.NotFinalYet.class);
         }
     }
 

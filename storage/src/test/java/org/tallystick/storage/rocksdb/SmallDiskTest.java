@@ -100,7 +100,7 @@ class SmallDiskTest {
         SoloLedger solo = new SoloLedger().storage(storage);
         try (Ledger ledger = solo.openReviving()) {
             AccountClient account = ledger.account(MockSigner.numbered(1));
-            ledger.subscribe(0, block -> heard.add(block.height()));
+            ledger.chain().subscribe(0, block -> heard.add(block.height()));
             for (int round = 0; round < ROUNDS; round++) {
                 assertThat(issue(account))
                         .as(() -> last + " " + ledger.health())
@@ -113,7 +113,8 @@ class SmallDiskTest {
                         && stalled.report() instanceof Health.StallReport.StorageUnavailable);
                 System.out.println(ledger.health());
                 long height = ledger.head().height();
-                assertThat(ledger.block(height).get(5, TimeUnit.SECONDS)).isPresent();
+                assertThat(ledger.chain().block(height).get(5, TimeUnit.SECONDS))
+                        .isPresent();
                 Files.delete(filler);
                 long begin = System.nanoTime();
                 await().atMost(Duration.ofSeconds(30))
@@ -124,7 +125,8 @@ class SmallDiskTest {
             }
             assertThat(issue(account)).isTrue();
             for (Hash id : acknowledged) {
-                assertThat(ledger.transaction(id).get(5, TimeUnit.SECONDS)).isPresent();
+                assertThat(ledger.chain().transaction(id).get(5, TimeUnit.SECONDS))
+                        .isPresent();
             }
             await().until(() -> heard.size() == ledger.head().height() + 1);
             assertThat(heard).isSorted();

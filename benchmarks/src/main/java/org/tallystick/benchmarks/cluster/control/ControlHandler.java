@@ -22,6 +22,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -110,7 +111,7 @@ public final class ControlHandler {
     }
 
     private CompletableFuture<byte[]> submit(byte[] payload) throws MalformedException {
-        return ledger.submit(TransactionCodec.decode(Bytes.wrap(payload)).transaction())
+        return ledger.submit(EncodedTransaction.decode(Bytes.wrap(payload)).transaction())
                 .thenApply(result -> ControlCodec.encode(toAnswer(result)));
     }
 
@@ -140,7 +141,7 @@ public final class ControlHandler {
     }
 
     private CompletableFuture<byte[]> status(Hash id) {
-        return ledger.status(id).thenApply(status -> ControlCodec.encode(toAnswer(status)));
+        return ledger.chain().status(id).thenApply(status -> ControlCodec.encode(toAnswer(status)));
     }
 
     private Answer toAnswer(TransactionStatus status) {
@@ -168,7 +169,7 @@ public final class ControlHandler {
                 head.hash(),
                 head.stateRoot(),
                 head.timestamp().toEpochMilli(),
-                ledger.peers().size());
+                ledger.operations().peers().size());
     }
 
     private static String describe(Health health) {
@@ -192,7 +193,7 @@ public final class ControlHandler {
         CanonicalWriter out = new CanonicalWriter(64 << 10);
         for (long height = range.from(); height < range.from() + range.count(); height++) {
             // One after another, so that neither memory nor the node's other readers suffer.
-            Optional<FinalBlock> block = ledger.block(height).join();
+            Optional<FinalBlock> block = ledger.chain().block(height).join();
             if (block.isEmpty() || out.size() > BLOCKS_TARGET) {
                 break;
             }
@@ -234,7 +235,7 @@ public final class ControlHandler {
 
     private CompletableFuture<byte[]> sequences(List<ControlCodec.Lane> lanes) {
         List<CompletableFuture<Long>> numbers = lanes.stream()
-                .map(lane -> ledger.nextSequence(lane.account(), lane.lane()))
+                .map(lane -> ledger.state().nextSequence(lane.account(), lane.lane()))
                 .collect(Collectors.toList());
         return all(numbers).thenApply(ControlCodec::encodeNumbers);
     }

@@ -2,9 +2,9 @@ package org.tallystick.benchmarks.cluster.load;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -75,7 +75,7 @@ public final class TransferFactory {
                 call,
                 RESOURCE_LIMIT,
                 List.of());
-        EncodedTransaction encoded = TransactionCodec.encode(
+        EncodedTransaction encoded = EncodedTransaction.of(
                 TransactionCodec.sign(body, List.of(slot.account().key())));
         return new Transfer(
                 numbers.incrementAndGet(),

@@ -18,11 +18,10 @@ import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
@@ -32,6 +31,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -92,7 +92,7 @@ final class Consortium implements AutoCloseable {
                     .service(HttpGateway.listen("127.0.0.1", 0).publicScope(""))
                     .open();
             nodes.put(member.name(), node);
-            int port = Integer.parseInt(node.listenAddress().split(":")[1]);
+            int port = Integer.parseInt(node.operations().listenAddress().split(":")[1]);
             peers.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         }
         nodes.values().forEach(node -> node.ready().join());
@@ -162,7 +162,7 @@ final class Consortium implements AutoCloseable {
     /** A transaction that is valid for most of an hour. */
     SignedTransaction sign(AccountId sender, Signer key, int lane, long sequence, Call<?> call) {
         Ledger node = node(victim);
-        ContractRecords records = node.records(call.getClass());
+        ContractCodec records = node.state().codec(call.getClass());
         Transaction body = Transaction.builder(node.chainId(), sender)
                 .place(lane, sequence)
                 .validUntil(node.now().plusSeconds(3_000))

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
@@ -80,11 +80,11 @@ final class DiskAccount {
                 .collect(Collectors.toSet());
         long bytes = 0;
         for (long height = firstHeight; height <= node.head().height(); height++) {
-            FinalBlock block = node.block(height).join().orElseThrow();
+            FinalBlock block = node.chain().block(height).join().orElseThrow();
             for (Receipt receipt : block.receipts()) {
                 SignedTransaction signed = block.block().transactions().get(receipt.index());
                 if (accounts.contains(signed.body().sender())) {
-                    bytes += TransactionCodec.encode(signed).size();
+                    bytes += EncodedTransaction.of(signed).size();
                     bytes += receipt.events().stream()
                             .mapToLong(event -> event.data().size())
                             .sum();

@@ -83,7 +83,9 @@ class HealthTest {
         cluster.machine(3).pause(30 * SECOND);
         awaitHealth(without(2, "v2", "v3"), 3 * SECOND, 0, 1, 4);
         cluster.run(10 * SECOND);
-        assertThat(cluster.machine(0).ledger().peers()).as("the links").hasSize(4);
+        assertThat(cluster.machine(0).ledger().operations().peers())
+                .as("the links")
+                .hasSize(4);
         awaitHealth(Health::isRunning, 10 * SECOND, 0, 1, 4);
         awaitHealth(running(), 20 * SECOND, everyone());
     }
@@ -96,7 +98,9 @@ class HealthTest {
         cluster.machine(2).disk().setFailing(true);
         awaitHealth(Health.Failed.class::isInstance, 5 * SECOND, 1, 2);
         awaitHealth(without(2, "v1", "v2"), 3 * SECOND, 0, 3, 4);
-        assertThat(cluster.machine(0).ledger().peers()).as("the links").hasSize(2);
+        assertThat(cluster.machine(0).ledger().operations().peers())
+                .as("the links")
+                .hasSize(2);
     }
 
     @ParameterizedTest
@@ -127,7 +131,7 @@ class HealthTest {
         cluster.run(SECOND);
         cluster.crash(2);
         cluster.crash(3);
-        cluster.runUntil(() -> cluster.machine(0).ledger().peers().size() == 1, 30 * SECOND);
+        cluster.runUntil(() -> cluster.machine(0).ledger().operations().peers().size() == 1, 30 * SECOND);
         awaitHealth(without(2, "v2", "v3"), SECOND / 10, 0);
     }
 

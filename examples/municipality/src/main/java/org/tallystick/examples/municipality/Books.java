@@ -22,7 +22,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrdered;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Booked;
@@ -89,15 +89,15 @@ final class Books implements BlockListener {
     private final Map<Hash, Credential> credentials = new ConcurrentHashMap<>();
     private final Map<Object, Deque<PaymentId>> salesByParty = new ConcurrentHashMap<>();
     private final Map<Scheme, Queue<JournalLine>> journals = new ConcurrentHashMap<>();
-    private final Map<ContractId, ContractRecords> contracts;
+    private final Map<ContractId, ContractCodec> contracts;
     private final Consumer<Event> dossiers;
     private long height; // guarded by this
 
     Books(Ledger ledger, Consumer<Event> dossiers) {
         this.dossiers = dossiers;
         this.contracts = Stream.of(Booked.class, Filed.class, ErasureOrdered.class)
-                .map(ledger::records)
-                .collect(Collectors.toMap(ContractRecords::id, same -> same));
+                .map(ledger.state()::codec)
+                .collect(Collectors.toMap(ContractCodec::id, same -> same));
     }
 
     Credential credential(Hash id) {

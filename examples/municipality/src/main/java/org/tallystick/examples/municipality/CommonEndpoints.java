@@ -15,7 +15,7 @@ import org.tallystick.contracts.entitlement.EntitlementRecords.State;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Terms;
 import org.tallystick.examples.municipality.Casework.Offer;
 import org.tallystick.examples.municipality.Endpoint.Caller;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
@@ -47,7 +47,7 @@ record CommonEndpoints(TownService town, TownNode node) {
     /** Gives the key in the caller's browser its role on the ledger for a working day. */
     @Endpoint(Caller.ANYONE)
     void signIn(AccountId caller, String ticket) {
-        String role = node.identities().roleOf(ticket).orElseThrow(() -> new Refusal("NotSignedIn"));
+        String role = node.identities().roleOf(ticket).orElseThrow(() -> new OperationRejectedException("NotSignedIn"));
         Instant until = town.now().plus(Duration.ofHours(12));
         town.call(new AccessContract.GrantToGuest(
                 new AccessContract.Holder(role, caller, ""),

@@ -31,7 +31,7 @@ import org.tallystick.examples.municipality.Casework.FileDossier;
 import org.tallystick.examples.municipality.Casework.Filed;
 import org.tallystick.examples.municipality.Casework.Matter;
 import org.tallystick.examples.municipality.Casework.Question;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -165,7 +165,7 @@ final class Dossiers {
     }
 
     <M> Sheet<M> get(Hash id, Class<M> kind) {
-        return find(id, kind).orElseThrow(() -> new Refusal("NotFound"));
+        return find(id, kind).orElseThrow(() -> new OperationRejectedException("NotFound"));
     }
 
     /** All of a kind, the oldest first. */

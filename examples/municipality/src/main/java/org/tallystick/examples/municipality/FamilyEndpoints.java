@@ -38,7 +38,7 @@ import org.tallystick.examples.municipality.Casework.Family;
 import org.tallystick.examples.municipality.Casework.SetCredential;
 import org.tallystick.examples.municipality.Dossiers.Sheet;
 import org.tallystick.examples.municipality.Endpoint.Caller;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -77,7 +77,8 @@ record FamilyEndpoints(TownService town) {
     /** A code works once. Its use ends the earlier phone's sign-in, and blocks that phone's keys. */
     @Endpoint(Caller.ANYONE)
     void activate(AccountId caller, String code) {
-        Sheet<Family> family = town.dossiers.byLetter(code).orElseThrow(() -> new Refusal("UnknownCode"));
+        Sheet<Family> family =
+                town.dossiers.byLetter(code).orElseThrow(() -> new OperationRejectedException("UnknownCode"));
         Credential old = town.books.credential(family.id());
         if (!old.phone().equals(Optional.of(caller))) {
             require(code.equals(town.dossiers.letter(family, old)), "UsedLetter");
@@ -129,7 +130,7 @@ record FamilyEndpoints(TownService town) {
     }
 
     private Sheet<Family> ownFamily(AccountId caller) {
-        return town.dossiers.byPhone(caller).orElseThrow(() -> new Refusal("NotSignedIn"));
+        return town.dossiers.byPhone(caller).orElseThrow(() -> new OperationRejectedException("NotSignedIn"));
     }
 
     /** The first 50 with the text in a name, the address or the client number. */
@@ -252,7 +253,7 @@ record FamilyEndpoints(TownService town) {
     /** Gives the family back all of a payment, at the payee's cost. */
     @Endpoint(Caller.OFFICER)
     void reverse(PaymentId payment) {
-        Payment found = town.ask(new PaymentOf(payment)).orElseThrow(() -> new Refusal("NotFound"));
+        Payment found = town.ask(new PaymentOf(payment)).orElseThrow(() -> new OperationRejectedException("NotFound"));
         Call<?> undo = found.booking() == Booking.PAID
                 ? new Refund(payment, found.purchase().amount().minus(found.refunded()))
                 : new Cancel(payment);

@@ -29,7 +29,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.tallystick.examples.municipality.Casework.Child;
 import org.tallystick.examples.municipality.Casework.Family;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** A list of entitled families as an office exports it: CSV with a line for each child. A doubtful line is left out and reported. */
 final class FamilyList {
@@ -88,7 +88,7 @@ final class FamilyList {
                 }
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new Refusal("BadList");
+            throw new OperationRejectedException("BadList");
         }
         require(!columns.isEmpty(), "BadList");
         families.keySet().removeAll(contradictory);
@@ -152,14 +152,14 @@ final class FamilyList {
                     || !known.iban().equals(family.iban())
                     || known.income() != family.income()) {
                 contradictory.add(family.number());
-                throw new Refusal("Contradiction");
+                throw new OperationRejectedException("Contradiction");
             }
             String earlier = familyOfChild.putIfAbsent(child.bsn(), family.number());
             require(earlier == null, family.number().equals(earlier) ? "DoubleLine" : "OtherFamily");
             require(known.children().size() < MAX_CHILDREN, "BadLine");
             known.children().add(child);
             families.put(family.number(), first);
-        } catch (Refusal e) {
+        } catch (OperationRejectedException e) {
             String child = cell(line, Heading.CHILD);
             remarks.add(new Remark(
                     line.getRecordNumber(), e.getMessage(), child.isEmpty() ? cell(line, Heading.PARENT) : child));
@@ -205,7 +205,7 @@ final class FamilyList {
             require(born.getYear() >= 1900 && !born.isAfter(today), "BadDate");
             return new Child(bsn, cell(line, Heading.CHILD), born.toString(), PrintedCodes.random());
         } catch (DateTimeParseException e) {
-            throw new Refusal("BadDate");
+            throw new OperationRejectedException("BadDate");
         }
     }
 }

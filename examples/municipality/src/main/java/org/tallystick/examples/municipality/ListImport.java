@@ -36,7 +36,7 @@ import org.tallystick.examples.municipality.Casework.Offer;
 import org.tallystick.examples.municipality.Dossiers.Sheet;
 import org.tallystick.examples.municipality.Endpoint.Caller;
 import org.tallystick.examples.municipality.FamilyList.Remark;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -105,7 +105,9 @@ final class ListImport {
                 progress = new ImportProgress(
                         false,
                         0,
-                        TownApplication.forClient(e) instanceof Refusal named ? named.getMessage() : "Interrupted");
+                        TownApplication.forClient(e) instanceof OperationRejectedException named
+                                ? named.getMessage()
+                                : "Interrupted");
             }
         });
     }

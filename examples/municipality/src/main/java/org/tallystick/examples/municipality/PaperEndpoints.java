@@ -40,7 +40,7 @@ import org.tallystick.examples.municipality.Casework.Child;
 import org.tallystick.examples.municipality.Casework.Credential;
 import org.tallystick.examples.municipality.Casework.SetCredential;
 import org.tallystick.examples.municipality.Endpoint.Caller;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -137,7 +137,7 @@ final class PaperEndpoints {
     private Child childOf(Owner owner) {
         return town.dossiers
                 .relative(owner)
-                .orElseThrow(() -> new Refusal("NoRight"))
+                .orElseThrow(() -> new OperationRejectedException("NoRight"))
                 .child();
     }
 
@@ -159,7 +159,8 @@ final class PaperEndpoints {
     @Endpoint(Caller.SHOP)
     TransactionSignature checkPin(AccountId caller, PublicKey key, Pass pass, String pin) {
         AccountId card = cardOf(key);
-        Owner owner = town.ownerOf(new Member(pass.scheme(), card)).orElseThrow(() -> new Refusal("UnknownCode"));
+        Owner owner = town.ownerOf(new Member(pass.scheme(), card))
+                .orElseThrow(() -> new OperationRejectedException("UnknownCode"));
         require(town.cardsOf(owner, false).contains(card), "CardBlocked");
         require(!town.hasEnded(town.plan(pass.scheme())), "Ended");
         require(
@@ -181,7 +182,8 @@ final class PaperEndpoints {
             checking.remove(id);
         }
         return town.ledger
-                .records(Redeem.class)
+                .state()
+                .codec(Redeem.class)
                 .sign(town.ledger.chainId(), pass, card, secondKey(key))
                 .signatures()
                 .get(0);

@@ -33,7 +33,7 @@ import org.tallystick.examples.municipality.Casework.Family;
 import org.tallystick.examples.municipality.Casework.Matter;
 import org.tallystick.examples.municipality.Dossiers.Sheet;
 import org.tallystick.examples.municipality.Endpoint.Caller;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -144,7 +144,7 @@ record PayoutEndpoints(TownService town, SepaFiles bank) {
             Casework.Payee payee = (Casework.Payee) town.dossiers.history(dossierOf(id.payee())).stream()
                     .filter(one -> one.at().isBefore(closed))
                     .findFirst()
-                    .orElseThrow(() -> new Refusal("NotFound"))
+                    .orElseThrow(() -> new OperationRejectedException("NotFound"))
                     .matter();
             transfers.add(new SepaFiles.CreditTransfer(
                     reference(id),

@@ -35,7 +35,7 @@ import org.tallystick.examples.municipality.Casework.Question;
 import org.tallystick.examples.municipality.Casework.Ruling;
 import org.tallystick.examples.municipality.Dossiers.Sheet;
 import org.tallystick.examples.municipality.Endpoint.Caller;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -56,11 +56,12 @@ record RequestEndpoints(TownService town) {
     /** Sets the amount aside. The same pass is the same request, however often it arrives. */
     @Endpoint(Caller.HOLDER)
     void claimCosts(AccountId caller, Signed<Pass> pass, Expense expense, LocalDate date, byte[] photo) {
-        Sheet<Family> family = town.dossiers.byPhone(caller).orElseThrow(() -> new Refusal("NotSignedIn"));
+        Sheet<Family> family =
+                town.dossiers.byPhone(caller).orElseThrow(() -> new OperationRejectedException("NotSignedIn"));
         Scheme scheme = pass.statement().scheme();
         Owner owner = town.ownerOf(new Member(scheme, pass.signer()))
                 .filter(town.rightsOf(family.matter().children())::contains)
-                .orElseThrow(() -> new Refusal("NoRight"));
+                .orElseThrow(() -> new OperationRejectedException("NoRight"));
         Form form = town.offer(scheme).form();
         require(!form.atTill(), "NoRight");
         require(!family.matter().iban().isEmpty(), "NoIban");

@@ -18,7 +18,7 @@ import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.iban4j.IbanUtil;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
@@ -134,7 +134,7 @@ record SepaFiles(String name, String iban) {
             builder.setErrorHandler(new DefaultHandler()); // the usual one prints pieces of the file
             return builder.parse(new ByteArrayInputStream(file));
         } catch (IOException | SAXException | ParserConfigurationException e) {
-            throw new Refusal("BadStatement");
+            throw new OperationRejectedException("BadStatement");
         }
     }
 

@@ -32,7 +32,7 @@ import org.tallystick.contracts.entitlement.EntitlementRecords.ShopOf;
 import org.tallystick.contracts.entitlement.EntitlementRecords.State;
 import org.tallystick.examples.municipality.Casework.Business;
 import org.tallystick.examples.municipality.Endpoint.Caller;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;
@@ -102,7 +102,7 @@ final class TillEndpoints {
             town.ask(new ScanOf(member, shop)).ifPresent(scan -> {
                 try {
                     found.add(new Possible(member.scheme(), member.account(), units(scan), ""));
-                } catch (Refusal e) {
+                } catch (OperationRejectedException e) {
                     found.add(new Possible(member.scheme(), member.account(), 0, e.getMessage()));
                 }
             });
@@ -180,7 +180,7 @@ final class TillEndpoints {
             phone.declined = false;
         } else if (phone.declined) {
             phone.asked = Optional.empty();
-            throw new Refusal("HolderDeclined");
+            throw new OperationRejectedException("HolderDeclined");
         }
         return phone.consent;
     }
@@ -202,7 +202,10 @@ final class TillEndpoints {
 
     private Showing find(Predicate<Showing> wanted) {
         showing.values().removeIf(one -> one.until.isBefore(town.now()));
-        return showing.values().stream().filter(wanted).findFirst().orElseThrow(() -> new Refusal("NotShowing"));
+        return showing.values().stream()
+                .filter(wanted)
+                .findFirst()
+                .orElseThrow(() -> new OperationRejectedException("NotShowing"));
     }
 
     /** For a till without connection: the first 80 bits of each card that still works in a scheme, and its limit. */

@@ -31,7 +31,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.RevertedException;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
@@ -39,7 +39,7 @@ import org.tallystick.examples.municipality.Casework.Business;
 import org.tallystick.examples.municipality.Endpoint.Caller;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -70,7 +70,7 @@ final class TownApplication implements WebApplication, LedgerService {
     @Override
     public void start(Ledger ledger) {
         town = new TownService(ledger, key, node.isOperator());
-        ledger.subscribe(1, town.books);
+        ledger.chain().subscribe(1, town.books);
         CommonEndpoints common = new CommonEndpoints(town, node);
         PayoutEndpoints payouts = new PayoutEndpoints(town, new SepaFiles(node.name(), node.iban()));
         List<Object> parts = new ArrayList<>(List.of(common));
@@ -128,7 +128,7 @@ final class TownApplication implements WebApplication, LedgerService {
                             target.method().getAnnotation(Endpoint.class).value())
                     .filter(one -> is(caller, one))
                     .findFirst()
-                    .orElseThrow(() -> new Refusal("NotSignedIn"));
+                    .orElseThrow(() -> new OperationRejectedException("NotSignedIn"));
             if (role == Caller.OFFICER) {
                 LOG.info("officer {}: {}", caller, target.method().getName());
             }
@@ -144,7 +144,7 @@ final class TownApplication implements WebApplication, LedgerService {
         if (fault instanceof InvocationTargetException || fault instanceof CompletionException) {
             return forClient(fault.getCause());
         } else if (fault instanceof RevertedException reverted) {
-            return new Refusal(reverted.code());
+            return new OperationRejectedException(reverted.code());
         } else if (fault instanceof LedgerException && !(fault instanceof LedgerBusyException)) {
             return new LedgerBusyException(fault.getMessage());
         }
@@ -189,9 +189,9 @@ final class TownApplication implements WebApplication, LedgerService {
     }
 
     private boolean hasRole(AccountId caller, String role) {
-        ContractRecords access = town.ledger.records(AccessContract.RequireRole.class);
+        ContractCodec access = town.ledger.state().codec(AccessContract.RequireRole.class);
         Bytes question = access.encode(new AccessContract.RequireRole(caller, role, "", Amount.ZERO, town.now()));
-        return town.ledger.query(access.id(), question).join() instanceof QueryResult.Answer;
+        return town.ledger.state().query(access.id(), question).join() instanceof QueryResult.Answer;
     }
 
     @Override

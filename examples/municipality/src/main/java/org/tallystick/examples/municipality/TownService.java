@@ -34,7 +34,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.examples.municipality.Casework.Child;
 import org.tallystick.examples.municipality.Casework.Offer;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -60,7 +60,7 @@ final class TownService {
 
     static void require(boolean holds, String reason) {
         if (!holds) {
-            throw new Refusal(reason);
+            throw new OperationRejectedException(reason);
         }
     }
 
@@ -124,11 +124,11 @@ final class TownService {
     }
 
     Plan plan(Scheme scheme) {
-        return ask(new PlanOf(scheme)).orElseThrow(() -> new Refusal("NotFound"));
+        return ask(new PlanOf(scheme)).orElseThrow(() -> new OperationRejectedException("NotFound"));
     }
 
     Right right(Owner owner) {
-        return ask(new RightOf(owner)).orElseThrow(() -> new Refusal("NoRight"));
+        return ask(new RightOf(owner)).orElseThrow(() -> new OperationRejectedException("NoRight"));
     }
 
     boolean hasEnded(Plan plan) {

@@ -27,7 +27,7 @@ class CaseworkTest {
         String texts = Files.readString(Path.of(sources.toString().replace("java", "resources"), "texts.js"));
         try (Stream<Path> files = Files.list(sources)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Pattern.compile("(?:require|Refusal)\\([^;]*?\"([A-Z][a-z]\\w+)\"\\)")
+                Pattern.compile("(?:require|OperationRejectedException)\\([^;]*?\"([A-Z][a-z]\\w+)\"\\)")
                         .matcher(Files.readString(file))
                         .results()
                         .forEach(found -> assertThat(texts.contains(" " + found.group(1) + ":"))

@@ -11,8 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
@@ -103,7 +104,7 @@ final class ContractCommands {
             throw new IllegalArgumentException(path.substring(1) + " is missing");
         }
         try {
-            return isJson(type) ? ValueJson.read(type, JsonText.parse(text)) : ValueJson.parse(type, text);
+            return isJson(type) ? JsonValueReader.read(type, JsonText.parse(text)) : ValueJson.parse(type, text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(path.substring(1) + ": " + e.getMessage(), e);
         }
@@ -173,8 +174,10 @@ final class ContractCommands {
         @Override
         public Reply run(RunningNode node) throws MalformedException {
             Typed query = Typed.of(node, words, ContractSchema::queries);
-            QueryResult result =
-                    node.ledger().query(query.contract(), query.encoded()).join();
+            QueryResult result = node.ledger()
+                    .state()
+                    .query(query.contract(), query.encoded())
+                    .join();
             if (result instanceof QueryResult.Reverted reverted
                     && reverted.reason().isPresent()) {
                 throw node.reverted(reverted.reason().get());

@@ -1,6 +1,6 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.codec.JsonText.object;
+import static org.tallystick.internal.codec.JsonText.object;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.codec.JsonText;
 import org.tallystick.crypto.Identity;
-import org.tallystick.crypto.JdkProvider;
 import org.tallystick.crypto.KeyFile;
-import org.tallystick.crypto.OwnerOnlyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;

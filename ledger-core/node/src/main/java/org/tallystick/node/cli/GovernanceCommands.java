@@ -1,6 +1,6 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.codec.JsonText.object;
+import static org.tallystick.internal.codec.JsonText.object;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -100,7 +100,8 @@ final class GovernanceCommands {
             if (words.get(0).equals("call")) {
                 ContractCommands.Typed call =
                         ContractCommands.Typed.of(node, words.subList(1, words.size()), ContractSchema::calls);
-                return List.of(ledger.records(call.contract()).orElseThrow().call(call.encoded()));
+                return List.of(
+                        ledger.state().codec(call.contract()).orElseThrow().call(call.encoded()));
             }
             return switch (words.get(0) + " " + (words.size() - 1)) {
                 case "release 1" ->

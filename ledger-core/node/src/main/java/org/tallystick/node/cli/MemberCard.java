@@ -1,15 +1,15 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.codec.JsonText.object;
+import static org.tallystick.internal.codec.JsonText.object;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import org.tallystick.codec.JsonNode;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;

@@ -65,10 +65,10 @@ final class RunCommand implements Local {
             timer.scheduleWithFixedDelay(new DelayedDecisions(node, log), 1, 2, TimeUnit.SECONDS);
             Optional<URI> page = ledger.service(HttpGateway.class).map(HttpGateway::uri);
             program.say(Reply.ok(
-                    "The node listens on " + ledger.listenAddress() + "."
+                    "The node listens on " + ledger.operations().listenAddress() + "."
                             + page.map(uri -> " Its page: " + uri).orElse(""),
                     "listen",
-                    ledger.listenAddress(),
+                    ledger.operations().listenAddress(),
                     "page",
                     page.orElse(null)));
             ControlSocket.serve(control, node);

@@ -1,6 +1,6 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.codec.JsonText.object;
+import static org.tallystick.internal.codec.JsonText.object;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.RepairReport;
 import org.tallystick.api.StoreReport;
-import org.tallystick.crypto.JdkProvider;
-import org.tallystick.crypto.OwnerOnlyFile;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cli.Tallystick.Local;

@@ -1,6 +1,6 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.codec.JsonText.object;
+import static org.tallystick.internal.codec.JsonText.object;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.tallystick.codec.JsonText;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;

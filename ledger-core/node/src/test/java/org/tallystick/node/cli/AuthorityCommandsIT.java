@@ -25,7 +25,6 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
@@ -37,6 +36,7 @@ import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
@@ -227,7 +227,7 @@ class AuthorityCommandsIT {
                             way,
                             ways.get(way),
                             Setting.PEERS,
-                            ledger.listenAddress(),
+                            ledger.operations().listenAddress(),
                             Setting.KEYS,
                             keys.resolve(Setting.KEYS.preset()).toString(),
                             Setting.PASSPHRASE_FILE,

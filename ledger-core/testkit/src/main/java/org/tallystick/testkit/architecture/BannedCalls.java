@@ -16,11 +16,12 @@ import java.util.function.Predicate;
  */
 final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String NEW = "<init>";
+    private static final List<String> CRYPTO = List.of("org.tallystick.crypto", "org.tallystick.internal.crypto");
     private static final Predicate<JavaClass> NOWHERE = type -> false;
     private static final Predicate<JavaClass> SYSTEM_RUNTIME =
-            type -> outermost(type).getName().startsWith("org.tallystick.spi.runtime.System");
+            type -> outermost(type).getName().startsWith("org.tallystick.internal.runtime.System");
     private static final Predicate<JavaClass> SECRETS =
-            SYSTEM_RUNTIME.or(type -> type.getPackageName().equals("org.tallystick.crypto"));
+            SYSTEM_RUNTIME.or(type -> CRYPTO.contains(type.getPackageName()));
 
     private static final String EXIT = "let the node become FAILED with its cause; only the host may end the process";
     private static final String HOOK = "leave it to the host to call close()";
@@ -33,7 +34,8 @@ final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String THREADS = "name an executor of the NodeRuntime";
     private static final String LOADING = "take plug-ins from the builder";
 
-    private static final String PROVIDER = "name the provider, usually one of org.tallystick.crypto.JdkProvider";
+    private static final String PROVIDER =
+            "name the provider, usually one of org.tallystick.internal.crypto.JdkProvider";
 
     private static final List<Ban> BANS = List.of(
             ban("java.lang.System", "exit").instead(EXIT),
@@ -52,7 +54,7 @@ final class BannedCalls extends ArchCondition<JavaClass> {
             ban("java.util.Date", NEW).taking().in(SYSTEM_RUNTIME).instead(CLOCK),
             ban("java.util.Calendar", "getInstance").instead(CLOCK),
             ban("java.security.SecureRandom", NEW, "getInstance", "getInstanceStrong")
-                    .in(type -> type.getName().equals("org.tallystick.crypto.JdkProvider"))
+                    .in(type -> type.getName().equals("org.tallystick.internal.crypto.JdkProvider"))
                     .instead(DICE),
             ban("java.security.", "getInstance").taking("java.lang.String").instead(PROVIDER),
             ban("javax.crypto.", "getInstance").taking("java.lang.String").instead(PROVIDER),

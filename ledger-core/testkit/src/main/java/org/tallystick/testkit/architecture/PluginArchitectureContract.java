@@ -1,17 +1,30 @@
 package org.tallystick.testkit.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import org.junit.jupiter.api.Test;
 
 /** What holds, besides, in every module that plugs into the core. */
 public abstract class PluginArchitectureContract extends ArchitectureContract {
+    /** The internal packages that the core shares with the project's other modules. They hold no part of a node. */
+    private static final String[] SHARED_HELPERS = {
+        "org.tallystick.internal.codec",
+        "org.tallystick.internal.contract",
+        "org.tallystick.internal.crypto",
+        "org.tallystick.internal.files",
+        "org.tallystick.internal.runtime",
+        "org.tallystick.internal.schema"
+    };
+
     @Test
     void leavesTheInternalsOfTheCoreAlone() {
         check(noClasses()
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage("org.tallystick.internal..")
+                .dependOnClassesThat(
+                        resideInAPackage("org.tallystick.internal..").and(not(resideInAnyPackage(SHARED_HELPERS))))
                 .because("internals change without notice; use org.tallystick.api or the SPI, or extend those"));
     }
 }

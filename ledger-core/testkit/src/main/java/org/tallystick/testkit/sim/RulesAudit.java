@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.members.MembersContract;
@@ -44,7 +44,7 @@ final class RulesAudit {
         if (!own || removed.contains(body.sender())) {
             violation.accept("SAFETY: an old key or a removed account has written: " + receipt);
         }
-        ContractRecords records = SimContracts.records(body.contract());
+        ContractCodec records = SimContracts.codec(body.contract());
         Call<?> call = records.call(body.call());
         if (call instanceof AccountsContract.ChangeKeys change && receipt.succeeded()) {
             keys.put(body.sender(), change.keys().keys());
@@ -57,7 +57,7 @@ final class RulesAudit {
             version = executed;
         }
         for (ContractEvent encoded : receipt.events()) {
-            Event event = SimContracts.records(encoded.contract()).event(encoded);
+            Event event = SimContracts.codec(encoded.contract()).event(encoded);
             if (event instanceof MembersContract.AccountChanged changed && changed.admitted()) {
                 removed.remove(changed.account());
             } else if (event instanceof MembersContract.AccountChanged changed) {

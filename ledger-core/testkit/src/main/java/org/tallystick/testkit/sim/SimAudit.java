@@ -12,7 +12,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -28,7 +28,7 @@ import org.tallystick.model.SignedTransaction;
  * says.
  */
 final class SimAudit {
-    private static final ContractRecords TOKEN = new TokenContract().records();
+    private static final ContractCodec TOKEN = new TokenContract().codec();
 
     private static final long ANSWER = 2_000_000_000L;
 
@@ -85,7 +85,8 @@ final class SimAudit {
     }
 
     private void readBlock(SimMachine machine, long height) {
-        FinalBlock block = ask(machine, () -> machine.ledger().block(height)).orElse(null);
+        FinalBlock block =
+                ask(machine, () -> machine.ledger().chain().block(height)).orElse(null);
         if (block == null || block.height() != height) {
             violation("n" + machine.number() + " has no block " + height + " below its head");
             return;
@@ -164,8 +165,9 @@ final class SimAudit {
         long step = Math.max(1, height / 8);
         for (long h = height; h > 0; h -= step) {
             long at = h;
-            FinalBlock here = ask(first, () -> first.ledger().block(at)).orElse(null);
-            FinalBlock there = ask(other, () -> other.ledger().block(at)).orElse(null);
+            FinalBlock here = ask(first, () -> first.ledger().chain().block(at)).orElse(null);
+            FinalBlock there =
+                    ask(other, () -> other.ledger().chain().block(at)).orElse(null);
             if (here == null
                     || there == null
                     || !here.block().equals(there.block())
@@ -182,7 +184,9 @@ final class SimAudit {
             for (AccountId holder : workload.accounts()) {
                 long amount = ask(
                                 machine,
-                                () -> machine.ledger().query(new TokenContract.BalanceOf(asset, holder), height))
+                                () -> machine.ledger()
+                                        .state()
+                                        .query(new TokenContract.BalanceOf(asset, holder), height))
                         .units();
                 sum += amount;
                 long expected = balances.getOrDefault(List.of(asset, holder), 0L);
@@ -192,7 +196,7 @@ final class SimAudit {
                 }
             }
             Optional<TokenContract.Asset> issued =
-                    ask(machine, () -> machine.ledger().query(new TokenContract.AssetOf(asset), height));
+                    ask(machine, () -> machine.ledger().state().query(new TokenContract.AssetOf(asset), height));
             if (sum
                     != issued.map(TokenContract.Asset::supply)
                             .orElse(Amount.ZERO)

@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -56,10 +56,10 @@ public final class SimContracts {
 
     /** A call of a built-in contract or of the counter. */
     public static EncodedCall encode(Call<?> call) {
-        return EncodedCall.of(CALLED.of(call.getClass()).records(), call);
+        return EncodedCall.of(CALLED.of(call.getClass()).codec(), call);
     }
 
-    static ContractRecords records(ContractId contract) {
-        return CALLED.find(contract).flatMap(Contract::asRecords).orElseThrow().records();
+    static ContractCodec codec(ContractId contract) {
+        return CALLED.find(contract).flatMap(Contract::asRecords).orElseThrow().codec();
     }
 }

@@ -20,13 +20,13 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.Change;
-import org.tallystick.contract.governance.ConfigChanges;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.contract.ConfigChanges;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Governance;
@@ -289,7 +289,7 @@ public final class SimGovernors {
         EncodedCall encoded = SimContracts.encode(call);
         Ledger ledger = machine.ledger();
         SimRuntime life = machine.runtime();
-        ledger.nextSequence(account, lane).whenComplete((sequence, fault) -> {
+        ledger.state().nextSequence(account, lane).whenComplete((sequence, fault) -> {
             if (fault == null && life.isAlive()) {
                 Transaction body = Transaction.builder(chainId, account)
                         .place(lane, sequence)

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.tallystick.codec.BlockCodec;
-import org.tallystick.codec.ConfigCodec;
-import org.tallystick.codec.EncodedReceipts;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.codec.TransactionCodec;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EncodedReceipts;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
@@ -50,7 +49,7 @@ public final class ChainWorkload {
         List<EncodedTransaction> transactions = new ArrayList<>();
         List<Receipt> receipts = new ArrayList<>();
         for (int i = random.nextInt(3); i > 0; i--) {
-            transactions.add(TransactionCodec.encode(generators.signedTransaction()));
+            transactions.add(EncodedTransaction.of(generators.signedTransaction()));
             receipts.add(generators.receipt());
         }
         Map<HashedKey, Optional<Bytes>> changes = changes(random);

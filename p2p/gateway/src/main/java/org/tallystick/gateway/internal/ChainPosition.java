@@ -84,7 +84,8 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
         BlockRef head = ledger.head();
         requireConsistentWith(head);
         if (seen.isPresent() && seenHeight() < head.height()) {
-            requireSeen(ledger.blockHash(seenHeight())
+            requireSeen(ledger.chain()
+                    .blockHash(seenHeight())
                     .join()
                     .orElseThrow(() -> new HttpProblem(
                             410,

@@ -118,7 +118,7 @@ record ChainRoutes(Ledger ledger) {
         long first = Math.min(ledger.head().height(), request.number("before", Long.MAX_VALUE, 0, Long.MAX_VALUE) - 1);
         return LongStream.iterate(first, height -> height >= 0 && height > first - MAX_PAGE, height -> height - 1)
                 .boxed()
-                .flatMap(height -> ledger.block(height).join().stream());
+                .flatMap(height -> ledger.chain().block(height).join().stream());
     }
 
     private TransactionList latest(GatewayRequest request) {
@@ -131,8 +131,8 @@ record ChainRoutes(Ledger ledger) {
     private BlockDocument block(GatewayRequest request) {
         String name = request.get("block");
         FinalBlock block = (name.length() == 2 * Hash.SIZE
-                        ? ledger.block(Hash.fromHex(name))
-                        : ledger.block(Long.parseLong(name)))
+                        ? ledger.chain().block(Hash.fromHex(name))
+                        : ledger.chain().block(Long.parseLong(name)))
                 .join()
                 .orElseThrow(() -> HttpProblem.notFound("block " + name));
         IntStream indices = IntStream.range(
@@ -144,9 +144,10 @@ record ChainRoutes(Ledger ledger) {
     }
 
     private TransactionDocument transaction(Hash id) {
-        TransactionStatus status = ledger.status(id).join();
+        TransactionStatus status = ledger.chain().status(id).join();
         if (status instanceof TransactionStatus.Final done) {
-            FinalBlock block = ledger.block(done.receipt().height())
+            FinalBlock block = ledger.chain()
+                    .block(done.receipt().height())
                     .join()
                     .orElseThrow(() -> HttpProblem.notFound("block with " + id));
             return new DocumentMaker(ledger)

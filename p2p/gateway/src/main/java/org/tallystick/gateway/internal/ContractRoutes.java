@@ -18,7 +18,6 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.api.Preview;
 import org.tallystick.api.Projection;
 import org.tallystick.api.QueryResult;
-import org.tallystick.codec.JsonText;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.gateway.internal.Documents.PreviewDocument;
@@ -27,6 +26,8 @@ import org.tallystick.gateway.internal.Documents.RowDocument;
 import org.tallystick.gateway.internal.Documents.RowList;
 import org.tallystick.gateway.internal.Documents.SchemaList;
 import org.tallystick.gateway.internal.Route.Worker;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -114,7 +115,7 @@ final class ContractRoutes {
         SchemaDecoder decoder = maker.decoder(request.get("contract"));
         ContractSchema.Operation operation =
                 DocumentMaker.operation(decoder.schema().queries(), request.get("name"));
-        RecordValue query = (RecordValue) ValueJson.read(operation.type(), request.json());
+        RecordValue query = (RecordValue) JsonValueReader.read(operation.type(), request.json());
         QueryResult result = bounded(
                 "query " + request.scope,
                 () -> ledger.state().queryAs(request.reader, decoder.schema().contract(), decoder.encode(query)));

@@ -153,7 +153,9 @@ final class EventFeed {
                     }
                 });
         long height = wanted.from().height();
-        if (rows ? ledger.state().changes(height, 1).isEmpty() : height < ledger.firstKept()) {
+        if (rows
+                ? ledger.state().changes(height, 1).isEmpty()
+                : height < ledger.chain().firstKept()) {
             throw pruned(ledger, wanted.kind(), height);
         }
         return wanted;
@@ -166,7 +168,7 @@ final class EventFeed {
                 "the " + kind + " of height " + height + " are not kept here; "
                         + (kind.equals("rows")
                                 ? "read the list, and follow from its position"
-                                : "the first block is " + ledger.firstKept()));
+                                : "the first block is " + ledger.chain().firstKept()));
     }
 
     /** On the connection's thread. The follower begins when it is woken, and ends with its channel. */
@@ -268,7 +270,7 @@ final class EventFeed {
     }
 
     private Batch ofBlock(String kind, long height) {
-        FinalBlock block = ledger.block(height).join().orElseThrow(() -> pruned(ledger, kind, height));
+        FinalBlock block = ledger.chain().block(height).join().orElseThrow(() -> pruned(ledger, kind, height));
         DocumentMaker maker = new DocumentMaker(ledger);
         Hash parent = block.block().header().parent();
         if (kind.equals("blocks")) {

@@ -31,10 +31,10 @@ import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Metrics;
-import org.tallystick.crypto.JdkProvider;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 /**
  * The gateway's certificate, from a PKCS #12 file that a renewal job replaces.

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 import org.tallystick.spi.transport.TransportException;
 
 /** The socket and the threads of a gateway. */

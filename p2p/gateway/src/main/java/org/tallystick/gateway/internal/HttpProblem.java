@@ -70,7 +70,7 @@ final class HttpProblem extends RuntimeException {
             return new HttpProblem(400, "MALFORMED", String.valueOf(fault.getMessage()));
         } else if (fault instanceof RevertedException reverted) {
             return new HttpProblem(422, reverted.code(), reverted.getMessage());
-        } else if (fault instanceof WebApplication.Refusal) {
+        } else if (fault instanceof WebApplication.OperationRejectedException) {
             return new HttpProblem(422, fault.getMessage(), "the application refuses this");
         } else if (fault instanceof LedgerBusyException) {
             return busy(fault.getMessage());

@@ -11,7 +11,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.codec.GenesisJson;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.gateway.internal.Documents.AccountName;
 import org.tallystick.gateway.internal.Documents.GenesisDocument;
@@ -20,6 +19,7 @@ import org.tallystick.gateway.internal.Documents.NodeStatus;
 import org.tallystick.gateway.internal.Documents.PeerEntry;
 import org.tallystick.gateway.internal.Documents.QuotaEntry;
 import org.tallystick.gateway.internal.Route.Worker;
+import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Validator;
 
@@ -79,7 +79,7 @@ record NodeRoutes(Ledger ledger) {
     private NodeStatus status() {
         Metrics now = ledger.operations().metrics();
         List<Validator> validators = ledger.config().validators().validators();
-        List<PeerEntry> peers = ledger.peers().stream()
+        List<PeerEntry> peers = ledger.operations().peers().stream()
                 .map(peer -> new PeerEntry(
                         peer.id(),
                         validators.stream()

@@ -1,6 +1,6 @@
 package org.tallystick.gateway.internal;
 
-import static org.tallystick.codec.JsonText.object;
+import static org.tallystick.internal.codec.JsonText.object;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.QueryResult;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.EncodedTransaction;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.access.AccessContract;
@@ -24,6 +23,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.gateway.internal.GatewayPayer.Tier;
+import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;
@@ -249,7 +249,7 @@ final class Readers {
     CompletableFuture<Boolean> isUrgent(EncodedTransaction signed, GatewayRequest request) {
         Transaction body = signed.transaction().body();
         List<TransactionSignature> signatures = signed.transaction().witnesses();
-        if (!ledger.payerOf(body).isReserved()) {
+        if (!ledger.state().payerOf(body).isReserved()) {
             return CompletableFuture.completedFuture(false);
         }
         return request.queue(
@@ -275,9 +275,12 @@ final class Readers {
 
     private boolean hasRole(AccountId account, String role, String scope) {
         Query<?> required = role(account, role, scope);
-        return ledger.records(AccessContract.ID)
-                .filter(access ->
-                        ledger.query(access.id(), access.encode(required)).join() instanceof QueryResult.Answer)
+        return ledger.state()
+                .codec(AccessContract.ID)
+                .filter(access -> ledger.state()
+                                .query(access.id(), access.encode(required))
+                                .join()
+                        instanceof QueryResult.Answer)
                 .isPresent();
     }
 

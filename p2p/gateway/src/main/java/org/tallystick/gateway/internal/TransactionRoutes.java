@@ -13,8 +13,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.EncodedTransaction;
-import org.tallystick.codec.JsonNode;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.gateway.internal.Documents.LaneState;
@@ -22,6 +20,9 @@ import org.tallystick.gateway.internal.Documents.Prepared;
 import org.tallystick.gateway.internal.Documents.Standing;
 import org.tallystick.gateway.internal.Documents.TransactionDocument;
 import org.tallystick.gateway.internal.Route.Worker;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -35,7 +36,6 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
-import org.tallystick.schema.ValueJson;
 
 /** Prepares and submits transactions. The gateway has no keys: it never signs. */
 final class TransactionRoutes {
@@ -98,7 +98,8 @@ final class TransactionRoutes {
         Parameters limits = ledger.config().parameters();
         int lane = wanted % limits.maxLanes();
         Instant until = ledger.now().plusMillis(Math.min(VALID_MS, limits.maxTransactionLifetimeMs() / 2));
-        return ledger.nextSequence(account, lane)
+        return ledger.state()
+                .nextSequence(account, lane)
                 .thenApply(next -> new LaneState(lane, next, until, limits.maxResourceLimit()));
     }
 
@@ -116,7 +117,8 @@ final class TransactionRoutes {
         Transaction body = Transaction.builder(ledger.chainId(), sender)
                 .place(lane.lane(), lane.sequence())
                 .validUntil(lane.validUntil())
-                .call(decoder.schema().contract(), decoder.encode((RecordValue) ValueJson.read(type, in.get("call"))))
+                .call(decoder.schema().contract(), decoder.encode((RecordValue)
+                        JsonValueReader.read(type, in.get("call"))))
                 .resourceLimit(lane.resourceLimit())
                 .build();
         Hash id = TransactionCodec.id(body);
@@ -130,14 +132,14 @@ final class TransactionRoutes {
         Map<String, JsonNode> in = request.json().object(Set.of("body", "signatures"));
         SortedMap<PublicKey, Bytes> signatures = new TreeMap<>();
         for (JsonNode one : in.get("signatures").list(AccountRecord.MAX_KEYS)) {
-            TransactionSignature witness = (TransactionSignature) ValueJson.read(FieldType.Basic.SIGNATURE, one);
+            TransactionSignature witness = (TransactionSignature) JsonValueReader.read(FieldType.Basic.SIGNATURE, one);
             signatures.put(witness.key(), witness.signature());
         }
         CanonicalWriter out = new CanonicalWriter(request.size / 2)
                 .raw(Bytes.fromHex(in.get("body").text()))
                 .u8(signatures.size());
         signatures.forEach((key, signature) -> out.publicKey(key).raw(signature));
-        return TransactionCodec.decode(out.toBytes());
+        return EncodedTransaction.decode(out.toBytes());
     }
 
     private CompletableFuture<Object> submit(GatewayRequest request) throws MalformedException {

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
-import org.tallystick.spi.runtime.SystemRuntime;
 
 @Timeout(60)
 class FairWorkerTest {

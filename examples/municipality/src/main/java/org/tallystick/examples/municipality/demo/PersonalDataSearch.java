@@ -54,7 +54,7 @@ final class PersonalDataSearch {
     long search(MadeUpTown town) throws IOException {
         Ledger ledger = town.ledger();
         for (long height = 1; height <= ledger.head().height(); height++) {
-            FinalBlock block = ledger.block(height).join().orElseThrow();
+            FinalBlock block = ledger.chain().block(height).join().orElseThrow();
             block.block().transactions().forEach(one -> search(TransactionCodec.encodeBody(one.body())));
             for (Receipt receipt : block.receipts()) {
                 receipt.events().forEach(event -> search(event.data()));

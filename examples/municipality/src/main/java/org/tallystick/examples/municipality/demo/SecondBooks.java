@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.examples.municipality.demo.Townsfolk.Purse;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** What the people of the story saw happen, in cents. It decides by itself what must succeed and what must fail. Thread-safe. */
 final class SecondBooks {
@@ -48,7 +48,7 @@ final class SecondBooks {
     void mustWork(Runnable attempt) {
         try {
             attempt.run();
-        } catch (Refusal e) {
+        } catch (OperationRejectedException e) {
             wrongRefusals.incrementAndGet();
             differences.add("refused with " + e.getMessage());
         }
@@ -60,7 +60,7 @@ final class SecondBooks {
                 attempt.run();
                 overspent.addAndGet(cents(purse, units));
                 differences.add("not refused with " + reason);
-            } catch (Refusal e) {
+            } catch (OperationRejectedException e) {
                 if (!e.getMessage().equals(reason)) {
                     throw e;
                 }

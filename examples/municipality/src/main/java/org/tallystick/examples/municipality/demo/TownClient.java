@@ -20,19 +20,19 @@ import java.util.function.Supplier;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.ContractRecords;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.TownJson;
 import org.tallystick.gateway.ReaderStatement;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Transaction;
 import tools.jackson.databind.JsonNode;
 
 /** Does over HTTP what a page does with one key, and repeats a request until it has an answer. Thread-safe. */
 final class TownClient {
-    static final ContractRecords RECORDS = new Entitlement().records();
+    static final ContractCodec RECORDS = new Entitlement().codec();
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     final AccountId account;
@@ -63,7 +63,7 @@ final class TownClient {
         throw new IllegalStateException("waited in vain for " + what);
     }
 
-    /** An operation of the application, with names and values in turn. Throws its {@link Refusal}. */
+    /** An operation of the application, with names and values in turn. Throws its {@link OperationRejectedException}. */
     JsonNode call(String operation, Object... fields) {
         Map<Object, Object> body = new HashMap<>();
         for (int i = 0; i < fields.length; i += 2) {
@@ -131,7 +131,8 @@ final class TownClient {
         try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             if (status == 422) {
-                throw new Refusal(TownJson.MAPPER.readTree(text).get("reason").asString());
+                throw new OperationRejectedException(
+                        TownJson.MAPPER.readTree(text).get("reason").asString());
             } else if (!List.of(200, 202, 409, 429, 503, 504).contains(status)) {
                 throw new IllegalStateException(path + ": " + text);
             }

@@ -35,7 +35,7 @@ import org.tallystick.examples.municipality.PrintedCodes;
 import org.tallystick.examples.municipality.TownJson;
 import org.tallystick.examples.municipality.TownNode;
 import org.tallystick.examples.municipality.demo.MadeUpPeople.Home;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -193,7 +193,7 @@ public final class Townsfolk {
             return Optional.of(progress.get("problem").asString()).filter(reason -> !reason.equals("Interrupted"));
         });
         if (!problem.isEmpty()) {
-            throw new Refusal(problem);
+            throw new OperationRejectedException(problem);
         }
     }
 
@@ -261,7 +261,7 @@ public final class Townsfolk {
                 at);
     }
 
-    /** From the scan to "paid". Throws the {@link Refusal} that the till shows. */
+    /** From the scan to "paid". Throws the {@link OperationRejectedException} that the till shows. */
     Redeem pay(Shopkeeper shop, Purse purse, long units) {
         JsonNode possible = shop.till()
                 .call(
@@ -272,7 +272,7 @@ public final class Townsfolk {
                         List.of(Map.of("scheme", purse.owner.scheme(), "key", purse.key.publicKey())))
                 .get(0);
         if (possible.get("units").asLong() < units) {
-            throw new Refusal(
+            throw new OperationRejectedException(
                     possible.get("units").asLong() > 0
                             ? "NotEnoughLeft"
                             : possible.get("reason").asString());
@@ -302,7 +302,7 @@ public final class Townsfolk {
     Redeem send(Shopkeeper shop, Redeem sale) {
         JsonNode revert = shop.till().submit(sale);
         if (!revert.isMissingNode() && !revert.at("/value/at").asString("").equals(ValueJson.scalar(sale.soldAt()))) {
-            throw new Refusal(revert.get("name").asString());
+            throw new OperationRejectedException(revert.get("name").asString());
         }
         return sale;
     }
@@ -314,7 +314,7 @@ public final class Townsfolk {
                                 sale.pass().signer(), sale.pass().statement().number()),
                         Amount.of(units)));
         if (!revert.isMissingNode()) {
-            throw new Refusal(revert.get("name").asString());
+            throw new OperationRejectedException(revert.get("name").asString());
         }
     }
 

@@ -39,7 +39,7 @@ import org.tallystick.examples.municipality.demo.MadeUpPeople.Home;
 import org.tallystick.examples.municipality.demo.Townsfolk.Purse;
 import org.tallystick.examples.municipality.demo.Townsfolk.Resident;
 import org.tallystick.examples.municipality.demo.Townsfolk.Shopkeeper;
-import org.tallystick.gateway.WebApplication.Refusal;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.ErasureReceipts;
@@ -84,7 +84,9 @@ class TownLifeIT {
     }
 
     private static void refused(String reason, ThrowingCallable attempt) {
-        assertThatThrownBy(attempt).isInstanceOf(Refusal.class).hasMessage(reason);
+        assertThatThrownBy(attempt)
+                .isInstanceOf(OperationRejectedException.class)
+                .hasMessage(reason);
     }
 
     private long left(Purse purse) {

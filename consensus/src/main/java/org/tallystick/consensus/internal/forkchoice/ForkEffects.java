@@ -1,0 +1,49 @@
+package org.tallystick.consensus.internal.forkchoice;
+
+import java.util.function.Consumer;
+import org.tallystick.model.NodeId;
+import org.tallystick.spi.consensus.Effect;
+
+/** Collects the effects of an event. */
+public final class ForkEffects {
+    private final ForkCodec codec;
+    private final boolean speaks;
+    private Consumer<Effect> sink = effect -> {
+        throw new IllegalStateException("no event is being handled");
+    };
+
+    ForkEffects(ForkCodec codec, boolean speaks) {
+        this.codec = codec;
+        this.speaks = speaks;
+    }
+
+    void open(Consumer<Effect> effects) {
+        sink = effects;
+    }
+
+    /** Emits an effect. */
+    public void emit(Effect effect) {
+        sink.accept(effect);
+    }
+
+    /** Sets a timer. */
+    public void timer(int timer, long delayMillis) {
+        sink.accept(new Effect.SetTimer(timer, delayMillis));
+    }
+
+    /** Stops a timer. */
+    public void cancel(int timer) {
+        sink.accept(new Effect.CancelTimer(timer));
+    }
+
+    /** Sends to all other validators; observers send nothing. */
+    void broadcast(ForkMessage message) {
+        if (speaks) {
+            sink.accept(codec.broadcast(message));
+        }
+    }
+
+    void send(NodeId to, ForkMessage message) {
+        sink.accept(new Effect.Send(to, codec.encode(message)));
+    }
+}

@@ -1,0 +1,70 @@
+package org.tallystick.api;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.tallystick.contract.Event;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
+
+/**
+ * An event in a final block.
+ *
+ * @param event what the contract announced
+ * @param at where it stands
+ * @param receipt of the transaction that caused it
+ */
+public record FinalEvent<E extends Event>(E event, Position at, Receipt receipt) {
+    /**
+     * A place between events, from which a subscription goes on. Store all three parts: after a restore or a recovery the
+     * ledger can have another block at the same height, and only the hash shows that.
+     *
+     * @param height of the block, from 0
+     * @param index of the event among all of the block, from 0; {@link #END_OF_BLOCK} after the last one
+     * @param block the block's hash; empty only for a subscriber that has seen nothing yet
+     */
+    public record Position(long height, int index, Optional<Hash> block) {
+        /** Before the first event of the ledger. */
+        public static final Position START = startOf(0);
+
+        /** The index after all events of a block. */
+        public static final int END_OF_BLOCK = Integer.MAX_VALUE;
+
+        /** Rejects negative numbers, and a place inside or after a block without its hash. */
+        public Position {
+            Objects.requireNonNull(block, "block");
+            if (height < 0 || index < 0) {
+                throw new IllegalArgumentException(
+                        "a subscription begins at height 0 or above, and index 0 or above, not " + height + " and "
+                                + index);
+            }
+            if (index > 0 && block.isEmpty()) {
+                throw new IllegalArgumentException("a position inside or after a block needs that block's hash");
+            }
+        }
+
+        /** Before the block at a height, whichever that is: for a first subscription, not for one that resumes. */
+        public static Position startOf(long height) {
+            return new Position(height, 0, Optional.empty());
+        }
+
+        /** After a whole block. */
+        public static Position after(long height, Hash block) {
+            return new Position(height, END_OF_BLOCK, Optional.of(block));
+        }
+
+        /** After the event that stands here. */
+        public Position next() {
+            return index == END_OF_BLOCK ? this : new Position(height, index + 1, block);
+        }
+
+        /** The height of the first block that can have events from here on. */
+        public long nextHeight() {
+            return index == END_OF_BLOCK ? height + 1 : height;
+        }
+
+        /** Whether this place comes before another one of the same chain. */
+        public boolean isBefore(Position other) {
+            return height < other.height || (height == other.height && index < other.index);
+        }
+    }
+}

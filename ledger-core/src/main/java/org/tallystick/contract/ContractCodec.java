@@ -1,0 +1,322 @@
+package org.tallystick.contract;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Signer;
+import org.tallystick.crypto.SigningDomain;
+import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.ContractSchema.Operation;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+
+/** Schema and encodings of a contract's records. Needs no node. Immutable, safe for use by several threads. */
+public final class ContractCodec {
+    private static final int MAX_CALL = 120 << 10;
+
+    private final ContractId id;
+    private final ContractSchema schema;
+    private final ContractRef ref;
+    private final RecordClasses classes;
+    private final ValueCodec<Object> calls;
+    private final ValueCodec<Object> queries;
+    private final Set<Class<?>> types = new HashSet<>();
+    private final Map<Class<?>, ValueCodec<Object>> answers = new HashMap<>();
+    private final Map<String, ValueCodec<Object>> events = new HashMap<>();
+    private final Map<String, ValueCodec<Object>> reasons = new HashMap<>();
+    private final Map<Class<?>, ValueCodec<Object>> statements = new HashMap<>();
+    /** Only these calls are searched for attachments, which takes reflection. */
+    private final Map<Class<?>, RecordType> callsWithAttachments = new HashMap<>();
+
+    ContractCodec(
+            RecordContract contract,
+            RecordClasses classes,
+            Collection<Class<?>> callTypes,
+            Collection<Class<?>> queryTypes,
+            List<ContractSchema.Table> tables) {
+        this.id = contract.id();
+        this.classes = classes;
+        List<Operation> callable = operations(callTypes, Call.class, MAX_CALL);
+        List<Operation> queryable = operations(queryTypes, Query.class, MAX_CALL);
+        List<RecordType> announced = nested(contract, Event.class, ContractEvent.MAX_DATA, events);
+        List<RecordType> reverting = nested(contract, Reason.class, Outcome.MAX_VALUES, reasons);
+        Stream.of(Call.class, Query.class).forEach(kind -> requireRules(contract, kind));
+        this.calls = codec(
+                new FieldType.Variant(callable.stream().map(Operation::type).toList()), "call of " + id);
+        this.queries = codec(
+                new FieldType.Variant(queryable.stream().map(Operation::type).toList()), "query of " + id);
+        for (Class<?> type : classes.statements()) {
+            types.add(type);
+            statements.put(type, codec(classes.of(type, true), type.getSimpleName()));
+        }
+        this.schema = new ContractSchema(
+                id,
+                contract.version(),
+                callable,
+                queryable,
+                announced,
+                reverting,
+                tables,
+                new TreeMap<>(classes.labels()));
+        this.ref = new ContractRef(id, contract.version(), Bytes.utf8(schema.toJson()));
+    }
+
+    private List<Operation> operations(Collection<Class<?>> requests, Class<?> kind, int max) {
+        List<Operation> operations = new ArrayList<>();
+        for (Class<?> type : sorted(requests.stream())) {
+            types.add(type);
+            RecordType record = record(type, max);
+            FieldType answer = classes.argument(type, kind);
+            answers.put(type, codec(answer, type.getSimpleName() + "'s answer"));
+            operations.add(new Operation(record, answer));
+            if (kind == Call.class && canHoldAttachment(record)) {
+                callsWithAttachments.put(type, record);
+            }
+        }
+        return operations;
+    }
+
+    private boolean canHoldAttachment(FieldType type) {
+        if (type instanceof FieldType.Maybe maybe) {
+            return canHoldAttachment(maybe.of());
+        } else if (type instanceof FieldType.Sequence list) {
+            return canHoldAttachment(list.of());
+        } else if (type instanceof FieldType.Variant variant) {
+            return variant.options().stream().anyMatch(this::canHoldAttachment);
+        }
+        return type instanceof RecordType record
+                && (classes.attached().containsKey(record.name())
+                        || record.fields().stream().anyMatch(field -> canHoldAttachment(field.type())));
+    }
+
+    /** The records of one kind in the contract's class, and those of the library that it can need. */
+    private List<RecordType> nested(
+            RecordContract contract, Class<?> kind, int max, Map<String, ValueCodec<Object>> codecs) {
+        // Amounts also come from other contracts.
+        Stream<Class<?>> shared = Stream.<Class<?>>of(
+                        AmountBelowZero.class, AmountTooLarge.class, StatementRejected.class)
+                .filter(type -> type != StatementRejected.class || classes.has(Signed.class));
+        List<RecordType> records = new ArrayList<>();
+        for (Class<?> type : sorted(Stream.concat(declared(contract.getClass()), shared))) {
+            if (kind.isAssignableFrom(type)) {
+                RecordType record = record(type, max);
+                records.add(record);
+                codecs.put(record.name(), codec(record, record.name()));
+                types.add(type);
+            }
+        }
+        return records;
+    }
+
+    private void requireRules(RecordContract contract, Class<?> kind) {
+        declared(contract.getClass())
+                .filter(type -> kind.isAssignableFrom(type) && type.isRecord() && !answers.containsKey(type))
+                .forEach(type -> {
+                    throw new IllegalArgumentException(
+                            type.getSimpleName() + " has no rule in the contract's constructor");
+                });
+    }
+
+    /** The classes nested in that of a contract, and in those that it extends. */
+    static Stream<Class<?>> declared(Class<?> contract) {
+        return Stream.<Class<?>>iterate(contract, type -> type != RecordContract.class, Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredClasses()));
+    }
+
+    private static List<Class<?>> sorted(Stream<Class<?>> types) {
+        return types.sorted(Comparator.comparing(Class::getSimpleName)).toList();
+    }
+
+    private RecordType record(Class<?> type, int max) {
+        RecordType record = classes.record(type, true);
+        if (record.maxSize() > max) {
+            throw new IllegalArgumentException(
+                    record.name() + " can have " + record.maxSize() + " bytes, at most " + max + " are possible");
+        }
+        return record;
+    }
+
+    @SuppressWarnings("unchecked")
+    private ValueCodec<Object> codec(FieldType type, String what) {
+        return (ValueCodec<Object>) ValueCodec.of(type, classes, what);
+    }
+
+    /** The contract. */
+    public ContractId id() {
+        return id;
+    }
+
+    ContractRef ref() {
+        return ref;
+    }
+
+    /** The classes of calls, queries, events, reasons and statements. */
+    public Set<Class<?>> types() {
+        return Collections.unmodifiableSet(types);
+    }
+
+    /** What can be called, asked and announced. */
+    public ContractSchema schema() {
+        return schema;
+    }
+
+    /**
+     * The call bytes of a transaction.
+     *
+     * @throws IllegalArgumentException when a value does not fit, with the field and the limit
+     */
+    public Bytes encode(Call<?> call) {
+        return calls.encode(call);
+    }
+
+    /** Reads the call bytes of a transaction; {@code Bytes} in the call are views of them. */
+    public Call<?> call(Bytes encoded) throws MalformedException {
+        CanonicalReader in = CanonicalReader.sharing(encoded);
+        Call<?> call = (Call<?>) calls.read(in);
+        in.end("the call");
+        return call;
+    }
+
+    /** The bytes of a query; throws as for a call. */
+    public Bytes encode(Query<?> query) {
+        return queries.encode(query);
+    }
+
+    Query<?> query(Bytes encoded) throws MalformedException {
+        return (Query<?>) queries.decode(encoded);
+    }
+
+    Bytes encodeAnswer(Object request, Object answer) {
+        return answers.get(request.getClass()).encode(answer);
+    }
+
+    /** Reads what a call answered. */
+    @SuppressWarnings("unchecked")
+    public <R> R answer(Call<R> call, Bytes encoded) throws MalformedException {
+        return (R) answers.get(call.getClass()).decode(encoded);
+    }
+
+    /** Reads the answer to a query. */
+    @SuppressWarnings("unchecked")
+    public <R> R answer(Query<R> query, Bytes encoded) throws MalformedException {
+        return (R) answers.get(query.getClass()).decode(encoded);
+    }
+
+    /** An event as receipts have it. */
+    public ContractEvent encode(Event event) {
+        String name = classes.nameOf(event);
+        return new ContractEvent(id, name, known(events, name).encode(event));
+    }
+
+    /** Reads an event of this contract. */
+    public Event event(ContractEvent event) throws MalformedException {
+        return (Event) find(events, event.name()).decode(event.data());
+    }
+
+    /** Whether this version has an event or a reason of a name. */
+    public boolean knows(String name) {
+        return events.containsKey(name) || reasons.containsKey(name);
+    }
+
+    /** Reads why this contract reverted. */
+    public Reason reason(Outcome.Reverted reverted) throws MalformedException {
+        return (Reason) find(reasons, reverted.code()).decode(reverted.values());
+    }
+
+    /** The outcome of a call that this contract reverts with one of its reasons. */
+    public Outcome.Reverted reverted(Reason reason) {
+        ContractRevert revert = encode(new ContractRevert(reason));
+        return new Outcome.Reverted(id, revert.code(), revert.values());
+    }
+
+    ContractRevert encode(ContractRevert revert) {
+        Bytes values = revert.reason()
+                .map(reason -> known(reasons, classes.nameOf(reason)).encode(reason))
+                .orElse(Bytes.EMPTY);
+        return revert.encoded(id, values);
+    }
+
+    private static ValueCodec<Object> known(Map<String, ValueCodec<Object>> codecs, String name) {
+        ValueCodec<Object> codec = codecs.get(name);
+        if (codec == null) {
+            throw new IllegalArgumentException(name + " is not nested in the contract's class");
+        }
+        return codec;
+    }
+
+    private static ValueCodec<Object> find(Map<String, ValueCodec<Object>> codecs, String name)
+            throws MalformedException {
+        ValueCodec<Object> codec = codecs.get(name);
+        if (codec == null) {
+            throw new MalformedException(name + " is none of " + new TreeMap<>(codecs).keySet());
+        }
+        return codec;
+    }
+
+    /** Signs a statement for this contract; see {@link Signed}. */
+    public <T extends Statement> Signed<T> sign(Hash ledger, T statement, AccountId account, Signer... signers) {
+        byte[] message = message(ledger, statement, account).toArray();
+        List<TransactionSignature> signatures = Stream.of(signers)
+                .map(signer -> new TransactionSignature(signer.publicKey(), signer.sign(message)))
+                .toList();
+        return new Signed<>(ledger, id.name(), statement, account, signatures);
+    }
+
+    /**
+     * Checks a statement, and uses up its number; see {@link CallContext#accept}.
+     *
+     * @param context of the call that submits it
+     */
+    public <T extends Statement> T accept(Signed<T> signed, CallContext context) throws ContractRevert {
+        new StatementCheck(signed, this, context).accept();
+        return signed.statement();
+    }
+
+    /** What is signed: purpose, chain id, contract, name and fields of the statement, account. */
+    Bytes message(Hash ledger, Statement statement, AccountId account) {
+        CanonicalWriter out = new CanonicalWriter(256).text(id.name());
+        ValueCodec<Object> codec = statements.get(statement.getClass());
+        if (codec == null) {
+            throw new IllegalArgumentException("no call of " + id + " has a field Signed<"
+                    + statement.getClass().getSimpleName() + ">");
+        }
+        codec.write(statement, out);
+        return Bytes.wrap(
+                SigningDomain.STATEMENT.message(ledger, out.hash(account.hash()).toArray()));
+    }
+
+    /** The attachments in a call, each with the personal record that its field is declared to hold. */
+    public List<Map.Entry<Attachment<?>, Class<?>>> attachments(Call<?> call) {
+        RecordType callType = callsWithAttachments.get(call.getClass());
+        if (callType == null) {
+            return List.of();
+        }
+        List<Map.Entry<Attachment<?>, Class<?>>> found = new ArrayList<>();
+        Attachment.find(
+                call,
+                callType,
+                (attachment, name) ->
+                        found.add(Map.entry(attachment, classes.attached().get(name))));
+        return found;
+    }
+}

@@ -1,2 +1,0 @@
-/** Files that are written whole and durably, also on a thread that is interrupted. */
-package org.tallystick.files;

@@ -1,0 +1,136 @@
+package org.tallystick.internal.codec;
+
+import java.util.Optional;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+
+/** The canonical encoding of validators, parameters and governors, and their hash in headers. */
+public final class ConfigCodec {
+    private static final int VERSION = 1;
+
+    private static final int MAX_NAME = 64;
+    private static final Bytes HASH_TAG = Bytes.utf8("tallystick/conf ");
+
+    private ConfigCodec() {}
+
+    /** The hash that headers state: SHA-256 of the ASCII text {@code "tallystick/conf "} and the encoded configuration. */
+    public static Hash hash(LedgerConfig config) {
+        CanonicalWriter out = new CanonicalWriter(1024).raw(HASH_TAG);
+        write(config, out);
+        return Sha256.hash(out.toArray());
+    }
+
+    /** Encodes a configuration: validator set, parameters, governors. */
+    public static Bytes encode(LedgerConfig config) {
+        return new CanonicalWriter(1024).part(out -> write(config, out)).toBytes();
+    }
+
+    /** Decodes a configuration that fills the input exactly. */
+    public static LedgerConfig decode(Bytes encoded) throws MalformedException {
+        return CanonicalReader.whole(encoded, "configuration", ConfigCodec::read);
+    }
+
+    /** Writes a configuration into something larger. */
+    public static void write(LedgerConfig config, CanonicalWriter out) {
+        write(config.validators(), out);
+        write(config.parameters(), out);
+        out.u8(config.governance().isPresent() ? 1 : 0);
+        config.governance().ifPresent(governance -> GovernanceCodec.write(governance, out));
+    }
+
+    /** Reads a configuration from something larger. */
+    public static LedgerConfig read(CanonicalReader in) throws MalformedException {
+        ValidatorSet validators = readValidators(in);
+        Parameters parameters = readParameters(in);
+        int governed = in.u8("presence of governors");
+        if (governed > 1) {
+            throw new MalformedException("the presence of governors is 0 or 1, not " + governed);
+        }
+        return new LedgerConfig(
+                validators, parameters, governed == 1 ? Optional.of(GovernanceCodec.read(in)) : Optional.empty());
+    }
+
+    public static void write(ValidatorSet validators, CanonicalWriter out) {
+        out.u8(VERSION).u64(validators.epoch()).u16(validators.size());
+        for (Validator validator : validators.validators()) {
+            write(validator, out);
+        }
+    }
+
+    /** Writes a validator into something larger. */
+    public static void write(Validator validator, CanonicalWriter out) {
+        out.text(validator.name())
+                .publicKey(validator.key())
+                .publicKey(validator.node().key());
+    }
+
+    /** Reads a validator from something larger. */
+    public static Validator readValidator(CanonicalReader in) throws MalformedException {
+        return in.part(
+                "validator",
+                one -> new Validator(
+                        one.text("validator's name", MAX_NAME),
+                        one.publicKey("validator's key"),
+                        new NodeId(one.publicKey("validator's node"))));
+    }
+
+    /** Writes parameters into something larger. */
+    public static void write(Parameters parameters, CanonicalWriter out) {
+        out.u8(VERSION)
+                .u32(parameters.protocol())
+                .u32(parameters.maxBlockBytes())
+                .u32(parameters.maxBlockTransactions())
+                .u32(parameters.maxTransactionBytes())
+                .u64(parameters.maxTransactionLifetimeMs())
+                .u64(parameters.maxResourceLimit())
+                .u32(parameters.maxLanes())
+                .u32(parameters.viewTimeoutMs())
+                .u32(parameters.maxViewTimeoutMs())
+                .u32(parameters.heartbeatMs())
+                .bytes16(parameters.engineSettings());
+    }
+
+    public static ValidatorSet readValidators(CanonicalReader in) throws MalformedException {
+        requireVersion(in.u8("version of the validator set"), "validator set");
+        long epoch = in.u64("epoch");
+        int count = in.u16("number of validators");
+        if (count > ValidatorSet.MAX_SIZE) {
+            throw new MalformedException(count + " validators; at most " + ValidatorSet.MAX_SIZE);
+        }
+        return in.part("validator set", one -> new ValidatorSet(epoch, one.list(count, ConfigCodec::readValidator)));
+    }
+
+    /** Reads parameters from something larger. */
+    public static Parameters readParameters(CanonicalReader in) throws MalformedException {
+        requireVersion(in.u8("version of the parameters"), "parameters");
+        return in.part(
+                "parameters",
+                one -> new Parameters(
+                        one.u32("protocol", Integer.MAX_VALUE),
+                        one.u32("max_block_bytes", Integer.MAX_VALUE),
+                        one.u32("max_block_transactions", Integer.MAX_VALUE),
+                        one.u32("max_transaction_bytes", Integer.MAX_VALUE),
+                        one.u64("max_transaction_lifetime_ms"),
+                        one.u64("max_resource_limit"),
+                        one.u32("max_lanes", Integer.MAX_VALUE),
+                        one.u32("view_timeout_ms", Integer.MAX_VALUE),
+                        one.u32("max_view_timeout_ms", Integer.MAX_VALUE),
+                        one.u32("heartbeat_ms", Integer.MAX_VALUE),
+                        one.bytes16("engine_settings", Parameters.MAX_ENGINE_SETTINGS)));
+    }
+
+    private static void requireVersion(int version, String what) throws MalformedException {
+        if (version != VERSION) {
+            throw new MalformedException(what + " version " + version + " is not known; this is version " + VERSION);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package org.tallystick.internal.codec;
+
+import java.util.Objects;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
+
+/**
+ * A signed transaction with its canonical encoding and two hashes, so that each is computed once.
+ * {@link #of} and {@link #decode} ensure that the parts agree.
+ *
+ * @param transaction what the bytes mean
+ * @param id the hash of the body, which names the transaction
+ * @param leaf the RFC 6962 leaf hash over the full signed bytes: SHA-256 of a zero byte and {@code bytes}
+ * @param bytes the encoding of body and signatures
+ */
+public record EncodedTransaction(SignedTransaction transaction, Hash id, Hash leaf, Bytes bytes) {
+    public EncodedTransaction {
+        Objects.requireNonNull(transaction, "transaction");
+        Objects.requireNonNull(id, "id");
+        Objects.requireNonNull(leaf, "leaf");
+        Objects.requireNonNull(bytes, "bytes");
+    }
+
+    /** Encodes a transaction, as {@link TransactionCodec#encode} does. */
+    public static EncodedTransaction of(SignedTransaction transaction) {
+        return TransactionEncoder.encode(transaction);
+    }
+
+    /** Decodes a transaction, as {@link TransactionCodec#decode} does. */
+    public static EncodedTransaction decode(Bytes encoded) throws MalformedException {
+        return new TransactionDecoder().decode(encoded);
+    }
+
+    /** The number of encoded bytes, signatures included; what size limits count. */
+    public int size() {
+        return bytes.size();
+    }
+}

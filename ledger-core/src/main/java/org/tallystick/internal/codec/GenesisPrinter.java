@@ -1,0 +1,93 @@
+package org.tallystick.internal.codec;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.util.List;
+import java.util.Map;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Parameters;
+
+/** Writes the JSON form of a genesis. */
+final class GenesisPrinter {
+    private GenesisPrinter() {}
+
+    static String print(Genesis genesis) {
+        Map<String, Object> all = object(
+                "format", genesis.governance().isPresent() ? 2 : 1,
+                "network", genesis.network(),
+                "timestamp_ms", genesis.timestamp(),
+                "engine", genesis.engine());
+        all.put(
+                "validators",
+                genesis.validators().validators().stream()
+                        .map(one -> object("name", one.name(), "key", one.key(), "node", one.node()))
+                        .toList());
+        all.put("open_network", genesis.openNetwork());
+        all.put("nodes", genesis.nodes());
+        all.put("parameters", parameters(genesis.parameters()));
+        all.put(
+                "contracts",
+                genesis.contracts().stream().map(GenesisPrinter::contract).toList());
+        all.put(
+                "accounts",
+                genesis.accounts().stream()
+                        .map(one -> object(
+                                "id", one.id(),
+                                "keys", one.record().keys(),
+                                "threshold", one.record().threshold(),
+                                "delegates", one.record().delegates()))
+                        .toList());
+        genesis.governance().ifPresent(governance -> all.put("governance", governance(governance)));
+        String text = JsonText.print(all);
+        int size = Bytes.utf8(text).size();
+        if (size > GenesisJson.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "a genesis text has at most " + GenesisJson.MAX_BYTES + " bytes, and this one would have " + size);
+        }
+        return text;
+    }
+
+    private static Object governance(Governance governance) {
+        List<Map<String, Object>> governors = governance.governors().stream()
+                .map(one -> object("name", one.name(), "account", one.account(), "recovery_key", one.recoveryKey()))
+                .toList();
+        return object(
+                "governors",
+                governors,
+                "threshold",
+                governance.threshold(),
+                "recovery_threshold",
+                governance.recoveryThreshold(),
+                "delay_ms",
+                governance.delayMs());
+    }
+
+    private static Object contract(ContractRef contract) {
+        Map<String, Object> one = object("id", contract.id(), "version", contract.version());
+        if (contract.schema().size() > 0) {
+            one.put("schema", GenesisJson.schema(contract));
+        }
+        return one;
+    }
+
+    private static Object parameters(Parameters parameters) {
+        Map<String, Object> all = object(
+                "protocol", parameters.protocol(),
+                "max_block_bytes", parameters.maxBlockBytes(),
+                "max_block_transactions", parameters.maxBlockTransactions(),
+                "max_transaction_bytes", parameters.maxTransactionBytes(),
+                "max_transaction_lifetime_ms", parameters.maxTransactionLifetimeMs(),
+                "max_resource_limit", parameters.maxResourceLimit(),
+                "max_lanes", parameters.maxLanes(),
+                "view_timeout_ms", parameters.viewTimeoutMs(),
+                "max_view_timeout_ms", parameters.maxViewTimeoutMs(),
+                "heartbeat_ms", parameters.heartbeatMs());
+        if (parameters.engineSettings().size() > 0) {
+            all.put("engine_settings", parameters.engineSettings().toHex());
+        }
+        return all;
+    }
+}

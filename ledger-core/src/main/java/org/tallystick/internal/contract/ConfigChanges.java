@@ -1,0 +1,138 @@
+package org.tallystick.internal.contract;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.Change.AddValidator;
+import org.tallystick.contract.governance.Change.RemoveValidator;
+import org.tallystick.contract.governance.Change.ReplaceValidator;
+import org.tallystick.contract.governance.Change.SetParameters;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+
+/** Applies changes to a configuration. */
+public final class ConfigChanges {
+
+    private ConfigChanges() {}
+
+    /**
+     * The configuration of the next epoch, or the same one without changes.
+     *
+     * @throws IllegalArgumentException when the changes do not fit the configuration, with the reason
+     */
+    public static LedgerConfig apply(LedgerConfig config, List<Change> changes) {
+        if (changes.isEmpty()) {
+            return config;
+        }
+        List<Validator> validators = new ArrayList<>(config.validators().validators());
+        Parameters parameters = config.parameters();
+        Governance governance = governance(config);
+        for (Change change : changes) {
+            if (change instanceof AddValidator add) {
+                validators.add(add.validator());
+            } else if (change instanceof RemoveValidator remove) {
+                validators.remove(indexOf(validators, remove.key()));
+            } else if (change instanceof ReplaceValidator replace) {
+                validators.set(indexOf(validators, replace.key()), replace.by());
+            } else if (change instanceof SetParameters set) {
+                parameters = set.parameters();
+            } else {
+                governance = apply(governance, change);
+            }
+        }
+        if (validators.isEmpty() || validators.size() > Governance.MAX_VALIDATORS) {
+            throw new IllegalArgumentException("there would be " + validators.size() + " validators; 1 to "
+                    + Governance.MAX_VALIDATORS + " are possible");
+        }
+        if (parameters.protocol() != config.parameters().protocol()) {
+            throw new IllegalArgumentException(
+                    "the protocol stays " + config.parameters().protocol() + "; a Release raises it");
+        }
+        LedgerConfig next = config.next(validators).with(parameters).with(governance);
+        requireGovernable(next);
+        return next;
+    }
+
+    /**
+     * Rejects a configuration under which no proposal could be made, or in which the governors together have a seat.
+     *
+     * @throws IllegalArgumentException with the reason
+     */
+    public static void requireGovernable(LedgerConfig config) {
+        Governance.requireRoom(config.parameters());
+        if (governance(config).find(GovernanceContract.ACCOUNT).isPresent()) {
+            throw new IllegalArgumentException("the account of the governors together cannot be a governor");
+        }
+    }
+
+    private static Governance governance(LedgerConfig config) {
+        return config.governance()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the configuration has no governors; make it with LedgerConfig.next"));
+    }
+
+    private static Governance apply(Governance now, Change change) {
+        if (change instanceof Change.SetThresholds set) {
+            return new Governance(now.governors(), set.threshold(), set.recoveryThreshold(), now.delayMs());
+        } else if (change instanceof Change.SetDelay set) {
+            return new Governance(now.governors(), now.threshold(), now.recoveryThreshold(), set.delayMs());
+        }
+        List<Governor> governors = new ArrayList<>(now.governors());
+        if (change instanceof Change.AddGovernor add) {
+            governors.add(add.governor());
+        } else if (change instanceof Change.RemoveGovernor remove) {
+            governors.remove(governor(now, remove.governor()));
+        } else if (change instanceof Change.ReplaceGovernor replace) {
+            governors.remove(governor(now, replace.governor()));
+            governors.add(replace.by());
+        }
+        governors.sort(Comparator.comparing(Governor::account));
+        int count = governors.size();
+        int recoveryThreshold = Math.max(count / 2 + 1, Math.min(now.recoveryThreshold(), count));
+        return new Governance(governors, Math.min(now.threshold(), count), recoveryThreshold, now.delayMs());
+    }
+
+    private static Governor governor(Governance governance, AccountId account) {
+        return governance
+                .find(account)
+                .orElseThrow(() -> new IllegalArgumentException("no governor has the account " + account));
+    }
+
+    private static int indexOf(List<Validator> validators, PublicKey key) {
+        for (int i = 0; i < validators.size(); i++) {
+            if (validators.get(i).key().equals(key)) {
+                return i;
+            }
+        }
+        throw new IllegalArgumentException("no validator votes with key " + key);
+    }
+
+    /** The validators that changes name as coming, whether they are there already or not. */
+    public static List<Validator> brought(List<Change> changes) {
+        List<Validator> coming = new ArrayList<>();
+        for (Change change : changes) {
+            if (change instanceof AddValidator add) {
+                coming.add(add.validator());
+            } else if (change instanceof ReplaceValidator replace) {
+                coming.add(replace.by());
+            }
+        }
+        return coming;
+    }
+
+    /** The validators of the second configuration that the first does not list with the same key and node. */
+    public static List<Validator> newcomers(LedgerConfig before, LedgerConfig after) {
+        return after.validators().validators().stream()
+                .filter(validator -> before.validators().validators().stream()
+                        .noneMatch(old ->
+                                old.key().equals(validator.key()) && old.node().equals(validator.node())))
+                .toList();
+    }
+}

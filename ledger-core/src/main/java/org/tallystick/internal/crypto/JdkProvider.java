@@ -1,0 +1,77 @@
+package org.tallystick.internal.crypto;
+
+import java.security.NoSuchAlgorithmException;
+import java.security.Provider;
+import java.security.SecureRandom;
+import java.security.Security;
+import org.tallystick.model.LedgerException;
+
+/**
+ * The security providers of the JDK that the library uses. Each look-up of an algorithm names one of them, so that it does
+ * not matter which providers the application adds, moves or removes later. Safe for use by several threads.
+ */
+public enum JdkProvider {
+    /** Hashes, certificates and random numbers. */
+    SUN("SUN", "java.base"),
+    /** Ciphers and key derivation. */
+    JCE("SunJCE", "java.base"),
+    /** Keys on elliptic curves. */
+    EC("SunEC", "jdk.crypto.ec"),
+    /** TLS. */
+    JSSE("SunJSSE", "java.base");
+
+    private static final boolean HAS_LOGGING = hasLogging();
+
+    private final String registered;
+    private final String module;
+
+    @SuppressWarnings("ImmutableEnumChecker") // nothing here changes it
+    private final Provider held;
+
+    JdkProvider(String registered, String module) {
+        this.registered = registered;
+        this.module = module;
+        this.held = Security.getProvider(registered);
+    }
+
+    /**
+     * The provider, to be passed to {@code getInstance}.
+     *
+     * @throws LedgerException when the JVM has no such provider, or lacks {@code java.logging}; the message says how to add it
+     */
+    public Provider get() {
+        requireLogging();
+        if (held == null) {
+            throw new LedgerException("the JDK's security provider " + registered + " is missing: add the module "
+                    + module + " to the Java runtime, and the provider to its conf/security/java.security");
+        }
+        return held;
+    }
+
+    private static boolean hasLogging() {
+        try {
+            Class.forName("java.util.logging.Logger", false, JdkProvider.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
+    /** BouncyCastle and protobuf use the module, and would miss it with an error that names only a class. */
+    public static void requireLogging() {
+        if (!HAS_LOGGING) {
+            throw new LedgerException(
+                    "the Java runtime lacks the module java.logging: add it to the --add-modules of jlink, or of java");
+        }
+    }
+
+    /** Random numbers for secrets, from the operating system where the JDK can read them there. */
+    public static SecureRandom random() {
+        try {
+            boolean direct = SUN.get().getService("SecureRandom", "NativePRNG") != null; // not on Windows
+            return SecureRandom.getInstance(direct ? "NativePRNG" : "DRBG", SUN.get());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK since 9 has DRBG", e);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package org.tallystick.internal.files;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/** Makes files that appear whole or not at all, and never in place of another. For any thread, interrupted or not. */
+public final class DurableFile {
+    private DurableFile() {}
+
+    /** Writes the content of a file. */
+    @FunctionalInterface
+    public interface Content {
+        /** Writes all of it; the stream has no buffer, and is closed by the caller. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /**
+     * Makes a file, which is on the disk when this returns.
+     *
+     * @param draft where the content is written first: in the same directory, replaced if it exists, removed afterwards
+     * @throws FileAlreadyExistsException when the file exists, which stays as it is
+     */
+    public static void create(Path file, Path draft, Content content) throws IOException {
+        try {
+            // Unlike a channel, a stream stays open when its thread is interrupted.
+            try (OutputStream out = Files.newOutputStream(
+                    draft,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    LinkOption.NOFOLLOW_LINKS)) {
+                content.writeTo(out);
+                sync(draft, StandardOpenOption.WRITE);
+            }
+            publish(draft, file);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        Path directory = file.toAbsolutePath().getParent();
+        if (Files.getFileStore(directory).supportsFileAttributeView("posix")) {
+            // The name, too, must survive a loss of power; only POSIX systems let a directory be synced.
+            sync(directory, StandardOpenOption.READ);
+        }
+    }
+
+    private static void sync(Path path, StandardOpenOption mode) throws IOException {
+        Interrupts.shield(() -> {
+            try (FileChannel channel = FileChannel.open(path, mode)) {
+                channel.force(true);
+                return null;
+            }
+        });
+    }
+
+    private static void publish(Path draft, Path file) throws IOException {
+        try {
+            // A second name for the draft: unlike a move, it cannot replace a file that has appeared meanwhile.
+            Files.createLink(file, draft);
+        } catch (FileAlreadyExistsException e) {
+            throw e;
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            if (Files.exists(file)) {
+                throw new FileAlreadyExistsException(file.toString());
+            }
+            // No hard links here. Only a file that appears between the check and the move could be replaced.
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+}

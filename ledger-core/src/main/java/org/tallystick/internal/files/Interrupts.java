@@ -1,0 +1,45 @@
+package org.tallystick.internal.files;
+
+import java.nio.channels.ClosedByInterruptException;
+
+/**
+ * Keeps interrupts of the host's threads away from files and native code. Java closes a file channel when a thread that
+ * uses it is interrupted, or was before.
+ */
+public final class Interrupts {
+    private static final int MAX_ATTEMPTS = 1000;
+
+    private Interrupts() {}
+
+    /** Work that opens its own channels, so that it can be repeated. */
+    @FunctionalInterface
+    public interface Work<T, E extends Exception> {
+        /** Does the work, from its beginning. */
+        T run() throws E;
+    }
+
+    /**
+     * Runs the work on this thread without its interrupt flag, and repeats it when an interrupt has closed its channel, at
+     * most 1,000 times. The flag is set afterwards if the thread was interrupted.
+     */
+    public static <T, E extends Exception> T shield(Work<T, E> work) throws E {
+        boolean interrupted = Thread.interrupted();
+        try {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return work.run();
+                } catch (Exception e) {
+                    if (!(e instanceof ClosedByInterruptException) || attempt == MAX_ATTEMPTS) {
+                        throw e;
+                    }
+                    interrupted = true;
+                    Thread.interrupted();
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

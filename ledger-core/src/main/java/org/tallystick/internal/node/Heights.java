@@ -1,0 +1,12 @@
+package org.tallystick.internal.node;
+
+/** Checks the heights that an application passes to the API. */
+final class Heights {
+    private Heights() {}
+
+    static void require(long height) {
+        if (height < 0) {
+            throw new IllegalArgumentException("heights begin at 0: " + height);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package org.tallystick.internal.schema;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+
+/** Puts codecs together from types. */
+final class CodecBuilder {
+    private static final int MAX_EXPECTED = 128;
+
+    private final Binding binding;
+
+    CodecBuilder(Binding binding) {
+        this.binding = binding;
+    }
+
+    /** A codec of two functions, neither of which sees null. */
+    private record Simple<T>(
+            String what, BiConsumer<T, CanonicalWriter> writer, CanonicalReader.Part<T> reader, int expectedSize)
+            implements ValueCodec<T> {
+        Simple(String what, BiConsumer<T, CanonicalWriter> writer, CanonicalReader.Part<T> reader) {
+            this(what, writer, reader, MAX_EXPECTED);
+        }
+
+        @Override
+        public void write(T value, CanonicalWriter out) {
+            if (value == null) {
+                throw new IllegalArgumentException(what + " is null");
+            }
+            writer.accept(value, out);
+        }
+
+        @Override
+        public T read(CanonicalReader in) throws MalformedException {
+            return reader.read(in);
+        }
+    }
+
+    static int expectedSize(FieldType type) {
+        return (int) Math.min(type.maxSize(), MAX_EXPECTED);
+    }
+
+    ValueCodec<?> codec(FieldType type, String what) {
+        if (type instanceof FieldType.Basic basic) {
+            return basic(basic, what);
+        } else if (type instanceof FieldType.Text text) {
+            return new Simple<String>(
+                    what,
+                    (value, out) -> out.string(what, value, text.maxBytes()),
+                    in -> in.string(what, text.maxBytes()));
+        } else if (type instanceof FieldType.Data data) {
+            return new Simple<Bytes>(
+                    what,
+                    (value, out) -> out.bytes16(value, what, data.maxBytes()),
+                    in -> in.bytes16(what, data.maxBytes()));
+        } else if (type instanceof FieldType.Maybe maybe) {
+            return optional(codec(maybe.of(), what), what);
+        } else if (type instanceof FieldType.Sequence sequence) {
+            return list(codec(sequence.of(), what), what, sequence.maxItems());
+        } else if (type instanceof FieldType.Choice choice) {
+            return constant(binding.constants(choice), choice, what);
+        } else if (type instanceof FieldType.Variant variant) {
+            return new VariantCodec(this, binding, variant, what);
+        }
+        return RecordCodec.of(this, binding, (RecordType) type, what);
+    }
+
+    private static ValueCodec<?> basic(FieldType.Basic type, String what) {
+        return switch (type) {
+            case NOTHING ->
+                new ValueCodec<>() {
+                    @Override
+                    public void write(Object value, CanonicalWriter out) {}
+
+                    @Override
+                    public Object read(CanonicalReader in) {
+                        return null;
+                    }
+
+                    @Override
+                    public int expectedSize() {
+                        return 0;
+                    }
+                };
+            case LONG -> new Simple<Long>(what, (value, out) -> out.i64(value), in -> in.i64(what));
+            case INT -> new Simple<Integer>(what, (value, out) -> out.i32(value), in -> in.i32(what));
+            case BOOLEAN -> new Simple<Boolean>(what, (value, out) -> out.u8(value ? 1 : 0), in -> flag(in, what));
+            case AMOUNT ->
+                new Simple<Amount>(
+                        what, (value, out) -> out.u64(value.units()), in -> new Amount(in.u64(what)), Long.BYTES);
+            case INSTANT ->
+                new Simple<Instant>(
+                        what, (value, out) -> out.i64(millis(value, what)), in -> Instant.ofEpochMilli(in.i64(what)));
+            case HASH -> new Simple<Hash>(what, (value, out) -> out.hash(value), in -> in.hash(what));
+            case ACCOUNT ->
+                new Simple<AccountId>(what, (value, out) -> out.hash(value.hash()), in -> new AccountId(in.hash(what)));
+            case KEY -> new Simple<PublicKey>(what, (value, out) -> out.publicKey(value), in -> in.publicKey(what));
+            case SIGNATURE ->
+                new Simple<TransactionSignature>(
+                        what,
+                        (value, out) -> out.publicKey(value.key()).raw(value.signature()),
+                        in -> signature(in, what));
+        };
+    }
+
+    private static boolean flag(CanonicalReader in, String what) throws MalformedException {
+        int value = in.u8(what);
+        if (value > 1) {
+            throw new MalformedException(what + " is 0 or 1, not " + value);
+        }
+        return value == 1;
+    }
+
+    private static TransactionSignature signature(CanonicalReader in, String what) throws MalformedException {
+        PublicKey key = in.publicKey(what);
+        return new TransactionSignature(key, in.raw(what, key.scheme().signatureSize()));
+    }
+
+    private static long millis(Instant value, String what) {
+        if (!value.truncatedTo(ChronoUnit.MILLIS).equals(value)) {
+            throw new IllegalArgumentException(
+                    what + " has a part of a millisecond: " + value + "; use truncatedTo(ChronoUnit.MILLIS)");
+        }
+        try {
+            return value.toEpochMilli();
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException(what + " is too far away: " + value, e);
+        }
+    }
+
+    private static <T> ValueCodec<Optional<T>> optional(ValueCodec<T> of, String what) {
+        return new Simple<>(
+                what,
+                (value, out) -> {
+                    out.u8(value.isPresent() ? 1 : 0);
+                    if (value.isPresent()) {
+                        of.write(value.get(), out);
+                    }
+                },
+                in -> flag(in, what) ? Optional.of(of.read(in)) : Optional.empty());
+    }
+
+    private static <T> ValueCodec<List<T>> list(ValueCodec<T> of, String what, int max) {
+        return new Simple<>(
+                what,
+                (value, out) -> {
+                    if (value.size() > max) {
+                        throw new IllegalArgumentException(what + " has " + value.size() + " items, at most " + max);
+                    }
+                    out.u16(value.size());
+                    value.forEach(item -> of.write(item, out));
+                },
+                in -> {
+                    int size = in.u16(what);
+                    if (size > max) {
+                        throw new MalformedException(what + " has " + size + " items, at most " + max);
+                    }
+                    return List.copyOf(in.list(size, of::read));
+                });
+    }
+
+    private static <T> ValueCodec<T> constant(List<T> constants, FieldType.Choice type, String what) {
+        return new Simple<>(
+                what,
+                (value, out) -> {
+                    int index = constants.indexOf(value);
+                    if (index < 0) {
+                        throw new IllegalArgumentException(what + " is one of " + type.values() + ", not " + value);
+                    }
+                    out.u8(index);
+                },
+                in -> {
+                    int index = in.u8(what);
+                    if (index >= constants.size()) {
+                        throw new MalformedException(
+                                what + " is number " + index + " of " + type.values() + ", which end before it");
+                    }
+                    return constants.get(index);
+                });
+    }
+}

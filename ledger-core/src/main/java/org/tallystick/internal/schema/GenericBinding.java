@@ -1,0 +1,64 @@
+package org.tallystick.internal.schema;
+
+import static java.lang.invoke.MethodType.methodType;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import java.util.function.Supplier;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
+
+/** Makes do without the classes of a contract. */
+@SuppressWarnings("UnusedMethod") // they are found by name
+final class GenericBinding implements Binding {
+    private static final MethodHandle MAKE;
+    private static final MethodHandle GET;
+
+    static {
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.lookup();
+            MAKE = lookup.findStatic(
+                    GenericBinding.class, "make", methodType(Object.class, RecordType.class, Object[].class));
+            GET = lookup.findStatic(GenericBinding.class, "get", methodType(Object.class, int.class, Object.class));
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    private static Object make(RecordType type, Object[] values) {
+        return new RecordValue(type, List.of(values));
+    }
+
+    private static Object get(int field, Object value) {
+        return ((RecordValue) value).values().get(field);
+    }
+
+    @Override
+    public MethodHandle constructor(RecordType type) {
+        return MAKE.bindTo(type).asCollector(Object[].class, type.fields().size());
+    }
+
+    @Override
+    public MethodHandle accessor(RecordType type, int field) {
+        return MethodHandles.insertArguments(GET, 0, field);
+    }
+
+    @Override
+    public List<?> constants(FieldType.Choice type) {
+        return type.values();
+    }
+
+    @Override
+    public ValueCodec<Object> codec(RecordType type, String what, Supplier<ValueCodec<Object>> make) {
+        return make.get();
+    }
+
+    @Override
+    public String nameOf(Object value) {
+        return value instanceof RecordValue some
+                ? some.type().name()
+                : value.getClass().getName();
+    }
+}

@@ -1,0 +1,90 @@
+package org.tallystick.internal.text;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.model.SafeText;
+
+/**
+ * The rule for names by which people tell organisations, validators and governors apart.
+ *
+ * <p>A name has 1 to 64 bytes of UTF-8: Latin letters, digits, and single marks (space . _ - ') between them. It may begin
+ * with an apostrophe, as {@code 's-Hertogenbosch} does. Two names look alike if they differ only in case, accents, marks,
+ * or characters of one shape. The rule uses no tables of the JDK, so it is the same on every node.
+ */
+public final class Names {
+    private static final int MAX_BYTES = 64;
+    private static final String MARKS = " ._-'";
+
+    /** Each character of this text looks like the one at its place in {@link #SHAPES}. */
+    private static final String VARIANTS = "àáâãäåçèéêëìíîïñòóôõöøùúûüýÿÀÁÂÃÄÅÇÈÉÊËÌÍÎÏÑÒÓÔÕÖØÙÚÛÜÝiI10";
+
+    private static final String SHAPES = "aaaaaaceeeellllnoooooouuuuyyaaaaaaceeeellllnoooooouuuuylllo";
+
+    private Names() {}
+
+    /**
+     * Rejects a text that is not a name.
+     *
+     * @param what begins the message, such as "a validator's name"
+     * @throws IllegalArgumentException with the rule
+     */
+    public static void require(String name, String what) {
+        TextBounds.requireUtf8(name, 1, MAX_BYTES, what);
+        boolean afterMark = true;
+        boolean wellFormed = true;
+        for (char c : name.substring(name.startsWith("'") ? 1 : 0).toCharArray()) {
+            boolean mark = MARKS.indexOf(c) >= 0;
+            wellFormed &= mark ? !afterMark : shapeOf(c) != 0;
+            afterMark = mark;
+        }
+        if (!wellFormed || afterMark) {
+            throw new IllegalArgumentException(what + " has Latin letters and digits, with single spaces or . _ - '"
+                    + " between them, not " + SafeText.quote(name));
+        }
+    }
+
+    /** Whether a reader could take one name for the other; true for equal names. */
+    public static boolean lookAlike(String name, String other) {
+        return skeleton(name).equals(skeleton(other));
+    }
+
+    /**
+     * Rejects a list in which two names are equal or look alike.
+     *
+     * @param what the bearers, such as "validators"
+     * @throws IllegalArgumentException with both names
+     */
+    public static void requireDistinct(List<String> names, String what) {
+        Map<String, String> seen = new HashMap<>();
+        for (String name : names) {
+            String other = seen.put(skeleton(name), name);
+            if (other != null) {
+                throw new IllegalArgumentException("the " + what + " " + SafeText.quote(other) + " and "
+                        + SafeText.quote(name) + " need names that cannot be confused");
+            }
+        }
+    }
+
+    private static String skeleton(String name) {
+        StringBuilder shapes = new StringBuilder();
+        for (int i = 0; i < name.length(); i++) {
+            char shape = shapeOf(name.charAt(i));
+            if (shape != 0) {
+                shapes.append(shape);
+            }
+        }
+        return shapes.toString().replace("m", "rn").replace("w", "vv");
+    }
+
+    /** The lower-case letter or digit that a character looks like; 0 if it is no letter or digit of a name. */
+    private static char shapeOf(char c) {
+        int variant = VARIANTS.indexOf(c);
+        if (variant >= 0) {
+            return SHAPES.charAt(variant);
+        } else if (c >= 'A' && c <= 'Z') {
+            return (char) (c - 'A' + 'a');
+        }
+        return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ? c : 0;
+    }
+}

@@ -1,0 +1,171 @@
+package org.tallystick.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/** What does not fit is refused where it is made or read, and the message names the field and what would be right. */
+class ContractCodecTest {
+    record Unlimited(String text) implements Call<Void> {}
+
+    record Floating(double amount) implements Call<Void> {}
+
+    record Mapping(Map<String, Long> map) implements Call<Void> {}
+
+    record Endless(Optional<Endless> next) implements Call<Void> {}
+
+    record Huge(@MaxItems(1000) List<@MaxBytes(1000) String> texts) implements Call<Void> {}
+
+    record Nothing() {}
+
+    record ManyOfNothing(@MaxItems(60_000) List<@MaxItems(60_000) List<Nothing>> lists) implements Call<Void> {}
+
+    record Box<T>(T content) {}
+
+    record TwoBoxes(Box<Long> number, Box<Boolean> truth) implements Call<Void> {}
+
+    record LongKey(@MaxBytes(300) String key) {}
+
+    /** A contract of one call. */
+    private static final class One extends RecordContract {
+        <C extends Call<Void>> One(Class<C> type) {
+            super("one", 1);
+            act(type, (call, context) -> {});
+        }
+    }
+
+    private static void assertImpossible(Class<? extends Call<Void>> type, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new One(type).codec())
+                .withMessageContaining(message);
+    }
+
+    @Test
+    void anImpossibleContractNamesTheField() {
+        assertImpossible(Unlimited.class, "Unlimited.text needs a limit: write @MaxBytes(…) before its type");
+        assertImpossible(Floating.class, "Floating.amount has the type double; possible are long, int,");
+        assertImpossible(Mapping.class, "Mapping.map has the type java.util.Map");
+        assertImpossible(Endless.class, "a record cannot contain itself");
+        assertImpossible(ManyOfNothing.class, "the items of a list have at least one field");
+        assertImpossible(TwoBoxes.class, "TwoBoxes.truth has a Box<Basic> with other fields than elsewhere");
+        assertImpossible(Huge.class, "Huge can have 1001002 bytes, at most 122880 are possible");
+    }
+
+    /** With a key that the state cannot hold. */
+    private static final class Keys extends RecordContract {
+        Keys() {
+            super("keys", 1);
+            table("entries", LongKey.class, Long.class);
+        }
+    }
+
+    /** With texts as values, and as keys. */
+    private static final class Texts extends RecordContract {
+        Texts() {
+            super("texts", 1);
+            value("title", String.class);
+            table("names", String.class, Long.class);
+        }
+    }
+
+    /** A call without a rule. */
+    @SuppressWarnings("UnusedNestedClass")
+    private static final class Forgotten extends RecordContract {
+        record Forget(long number) implements Call<Void> {}
+
+        Forgotten() {
+            super("forgotten", 1);
+        }
+    }
+
+    @Test
+    void tablesAndRulesAreCheckedToo() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(Keys::new)
+                .withMessage("the keys of table entries can have 301 bytes; at most 255 are possible");
+        assertThatIllegalArgumentException()
+                .isThrownBy(Texts::new)
+                .withMessage("String needs a limit: make it a record with a field that has @MaxBytes(…)");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Forgotten().codec())
+                .withMessage("Forget has no rule in the contract's constructor");
+    }
+
+    enum Size {
+        SMALL,
+        LARGE
+    }
+
+    /** A contract with one field of most kinds. */
+    private static final class Shop extends RecordContract {
+        record Order(
+                @MaxBytes(5) String text,
+                int number,
+                Size size,
+                Instant when,
+                @MaxItems(2) List<Long> list) implements Call<Void> {}
+
+        Shop() {
+            super("shop", 1);
+            act(Order.class, (order, context) -> {});
+        }
+    }
+
+    private final ContractCodec shop = new Shop().codec();
+
+    private void assertUnfit(Shop.Order order, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> shop.encode(order))
+                .withMessage(message);
+    }
+
+    @Test
+    void aValueThatDoesNotFitIsNotEncoded() {
+        Instant now = Instant.ofEpochMilli(1);
+        assertUnfit(new Shop.Order("Zwölf", 1, Size.SMALL, now, List.of()), "Order.text has 6 bytes, at most 5");
+        assertUnfit(new Shop.Order("a\0", 1, Size.SMALL, now, List.of()), "Order.text has the character U+0000");
+        assertUnfit(
+                new Shop.Order("\ud800", 1, Size.SMALL, now, List.of()),
+                "Order.text: the text has an unpaired surrogate");
+        assertUnfit(new Shop.Order(null, 1, Size.SMALL, now, List.of()), "Order.text is null");
+        assertUnfit(new Shop.Order("a", 1, null, now, List.of()), "Order.size is null");
+        assertUnfit(new Shop.Order("a", 1, Size.SMALL, now, List.of(1L, 2L, 3L)), "Order.list has 3 items, at most 2");
+        assertUnfit(
+                new Shop.Order("a", 1, Size.SMALL, now.plusNanos(1), List.of()),
+                "Order.when has a part of a millisecond: 1970-01-01T00:00:00.001000001Z;"
+                        + " use truncatedTo(ChronoUnit.MILLIS)");
+    }
+
+    private void assertUnreadable(String hex, String message) {
+        assertThatExceptionOfType(MalformedException.class)
+                .isThrownBy(() -> shop.call(Bytes.fromHex(hex)))
+                .withMessage(message);
+    }
+
+    @Test
+    void bytesThatAreNoCallAreRefusedWithTheField() throws MalformedException {
+        var order = new Shop.Order("abc", 1, Size.LARGE, Instant.ofEpochMilli(1), List.of(7L));
+        String good = shop.encode(order).toHex();
+        String name = Bytes.utf8("Order\0").toHex();
+        assertThat(shop.call(Bytes.fromHex(good))).isEqualTo(order);
+        assertUnreadable("", "call of shop begins with none of the names [Order]");
+        assertUnreadable(Bytes.utf8("Order2\0").toHex(), "call of shop begins with none of the names [Order]");
+        assertUnreadable(good + "00", "the call is followed by 1 bytes that do not belong to it");
+        assertUnreadable(good.substring(0, good.length() - 2), "Order.list needs 8 bytes, but only 7 are left");
+        assertUnreadable(name + "616263646566", "Order.text has more than 5 bytes");
+        assertUnreadable(name + "6162", "Order.text has no zero byte at its end");
+        assertUnreadable(name + "ff00", "Order.text is not UTF-8");
+        assertUnreadable(
+                name + "00" + "80000001" + "02", "Order.size is number 2 of [SMALL, LARGE], which end before it");
+    }
+}

@@ -1,0 +1,144 @@
+package org.tallystick.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class CallbackThreadsTest {
+    private static final int MAX_SIZE = 5;
+
+    private final SystemRuntime runtime = new SystemRuntime("callbacks-under-test", (thread, thrown) -> {});
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<Integer> begun = new CopyOnWriteArrayList<>();
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final CallbackThreads callbacks = new CallbackThreads(runtime, MAX_SIZE, Runnable::run, this::newThread);
+
+    private Thread newThread(Runnable body) {
+        Thread thread = new Thread(body);
+        thread.setDaemon(true);
+        threads.add(thread);
+        return thread;
+    }
+
+    @AfterEach
+    void end() {
+        released.countDown();
+        callbacks.close();
+        runtime.close();
+        await().until(() -> threads.stream().noneMatch(Thread::isAlive));
+    }
+
+    private void block() {
+        boolean interrupted = false;
+        while (released.getCount() > 0) {
+            try {
+                released.await();
+            } catch (InterruptedException e) {
+                interrupted = true; // as code that nothing can end
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void blocking(int number) {
+        callbacks.execute(() -> {
+            begun.add(number);
+            block();
+        });
+    }
+
+    private void quick(int from, int to) {
+        IntStream.range(from, to).forEach(number -> callbacks.execute(() -> begun.add(number)));
+    }
+
+    private static List<Integer> upTo(int end) {
+        return IntStream.range(0, end).boxed().toList();
+    }
+
+    @Test
+    void tasksThatDoNotBlockShareOneThread() {
+        Queue<Integer> inOrder = new ConcurrentLinkedQueue<>();
+        Map<Thread, Integer> lastOfThread = new ConcurrentHashMap<>();
+        IntStream.range(0, 20_000)
+                .forEach(number -> callbacks.execute(() -> {
+                    lastOfThread.put(Thread.currentThread(), number);
+                    inOrder.add(number);
+                }));
+        await().until(() -> inOrder.size() == 20_000);
+        inOrder.removeAll(lastOfThread.values()); // a task that the machine pauses counts as blocked, and is overtaken
+        assertThat(List.copyOf(inOrder)).isSorted();
+        assertThat(threads.size())
+                .as("one more after each pause of the machine")
+                .isLessThan(100);
+    }
+
+    @Test
+    void taskThatBlocksHoldsUpNoOther() {
+        blocking(0);
+        quick(1, 100);
+        blocking(100);
+        quick(101, 200);
+        await().until(() -> begun.size() == 200);
+        assertThat(begun).isEqualTo(upTo(200));
+    }
+
+    @Test
+    void whenTooManyBlockTheOthersWaitUntilOneReturns() {
+        IntStream.range(0, MAX_SIZE).forEach(this::blocking);
+        quick(MAX_SIZE, 100);
+        await().until(() -> begun.size() == MAX_SIZE);
+        await().during(java.time.Duration.ofMillis(200)).until(() -> begun.size() == MAX_SIZE);
+        assertThat(threads).hasSize(MAX_SIZE);
+        released.countDown();
+        await().until(() -> begun.size() == 100);
+        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(100));
+    }
+
+    @Test
+    void closeHasAllBeginAndWaitsForNoneThatBlocks() {
+        IntStream.range(0, MAX_SIZE - 1).forEach(this::blocking);
+        quick(MAX_SIZE - 1, 1_000);
+        callbacks.close();
+        assertThat(released.getCount()).isEqualTo(1);
+        assertThat(begun).isEqualTo(upTo(1_000));
+        callbacks.execute(() -> begun.add(1_000));
+        await().until(() -> begun.size() == 1_001);
+    }
+
+    @Test
+    void aTaskMayClose() {
+        callbacks.execute(callbacks::close);
+        quick(0, 100);
+        await().until(() -> begun.size() == 100);
+        await().until(() -> threads.stream().noneMatch(Thread::isAlive));
+    }
+
+    @Test
+    void aCloseRightAfterATaskLeavesNoThread() {
+        for (int round = 0; round < 200; round++) {
+            CallbackThreads own = new CallbackThreads(runtime, MAX_SIZE, Runnable::run, this::newThread);
+            CountDownLatch ran = new CountDownLatch(1);
+            own.execute(ran::countDown);
+            while (ran.getCount() > 0) {
+                Thread.onSpinWait();
+            }
+            own.close();
+            assertThat(threads).as("round %d", round).noneMatch(Thread::isAlive);
+            threads.clear();
+        }
+    }
+}
