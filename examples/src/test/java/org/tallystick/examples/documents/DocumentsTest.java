@@ -28,6 +28,7 @@ class DocumentsTest {
             "start/attachments.md",
             "start/sql.md",
             "start/writing-a-contract.md",
+            "start/test-with-several-nodes.md",
             "run/accounts.md",
             "run/roles.md",
             "run/decide.md",

@@ -25,8 +25,6 @@ import org.tallystick.api.Retention;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
-import org.tallystick.consensus.poa.PoaEngine;
-import org.tallystick.consensus.pow.PowEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
@@ -48,6 +46,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
+import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
@@ -294,12 +293,7 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
                 .attachments(
                         FileAttachmentStore.at(file("attachments")),
                         FileKeyVault.at(file("vault"), secret(Setting.PASSPHRASE_FILE)))
-                .engine(
-                        switch (genesis.engine()) {
-                            case PoaEngine.NAME -> new PoaEngine();
-                            case PowEngine.NAME -> new PowEngine();
-                            default -> new BftEngine();
-                        });
+                .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
     }
 
     private Checkpoint checkpoint() {

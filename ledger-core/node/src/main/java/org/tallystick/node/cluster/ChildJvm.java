@@ -1,0 +1,263 @@
+package org.tallystick.node.cluster;
+
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A main class in a JVM of its own, with the Java installation and the class path of this JVM. The child ends within a second of
+ * its parent, even if the parent is killed.
+ *
+ * <pre>{@code
+ * try (ChildJvm child = ChildJvm.command(Worker.class).jvmOptions("-Xmx256m").start()) {
+ *     String answer = child.ask("status");
+ * }
+ * }</pre>
+ *
+ * <p>Read the child's standard output in one way only: with {@link #ask}, with {@link Command#onLine}, or through {@link
+ * #process()}. A child whose output is not read blocks when the pipe is full. Lines are UTF-8. Safe for use by several threads.
+ */
+public final class ChildJvm implements AutoCloseable {
+    private final Process process;
+    private final Optional<Path> errorLog;
+    private final CompletableFuture<Void> outputRead = new CompletableFuture<>();
+
+    private ChildJvm(Process process, Optional<Path> errorLog) {
+        this.process = process;
+        this.errorLog = errorLog;
+    }
+
+    /** Begins the command line for a class with a {@code main} method. The class need not be public. */
+    public static Command command(Class<?> mainClass) {
+        return new Command(mainClass);
+    }
+
+    /** The process, for its id, its exit code and its streams. */
+    public Process process() {
+        return process;
+    }
+
+    /** Whether the child still runs. */
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /**
+     * Writes a line to the child's standard input, and blocks until the child has written a line to its standard output.
+     *
+     * @throws IOException if the child ends before it has answered
+     */
+    public synchronized String ask(String line) throws IOException {
+        BufferedWriter input = process.outputWriter(StandardCharsets.UTF_8);
+        input.write(line + "\n");
+        input.flush();
+        String answer = process.inputReader(StandardCharsets.UTF_8).readLine();
+        if (answer == null) {
+            throw new IOException("the child JVM has ended without an answer: " + lastError());
+        }
+        return answer;
+    }
+
+    /** The last line of the error log that is not a frame of a stack trace; empty without {@link Command#errorsTo}. */
+    public String lastError() {
+        if (errorLog.isEmpty()) {
+            return "";
+        }
+        try {
+            return new String(Files.readAllBytes(errorLog.get()), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0)))
+                    .reduce("", (earlier, later) -> later);
+        } catch (IOException e) {
+            return "its log cannot be read: " + e;
+        }
+    }
+
+    /**
+     * Closes the child's standard input, which asks it to end, and kills it if it has not ended in time. Blocks until it is gone.
+     *
+     * @return whether the child ended without being killed
+     */
+    public boolean stop(Duration limit) {
+        boolean ended = false;
+        try {
+            closeInput();
+            ended = process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        kill();
+        return ended;
+    }
+
+    /** Returns whether the input could be closed, which fails if the child has ended with input left to write. */
+    boolean closeInput() {
+        try {
+            process.getOutputStream().close();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Ends the child without warning (SIGKILL). Blocks until it is gone and {@link Command#onLine} has had all of its output, so
+     * that listener must not call this method.
+     */
+    public void kill() {
+        process.toHandle().destroyForcibly(); // the method of Process would discard the output that is not yet read
+        process.onExit().join();
+        outputRead.join();
+        process.destroyForcibly(); // closes the pipes
+    }
+
+    /** The same as {@link #kill()}. */
+    @Override
+    public void close() {
+        kill();
+    }
+
+    private void readLines(Consumer<String> listener) {
+        Thread reader = new Thread(() -> readToTheEnd(listener), "child-jvm-" + process.pid());
+        reader.setDaemon(true);
+        reader.start();
+    }
+
+    private void readToTheEnd(Consumer<String> listener) {
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            output.lines().forEach(listener);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            outputRead.complete(null);
+        }
+    }
+
+    /** How a child is started. One command can start many children. Not safe for use by several threads. */
+    public static final class Command {
+        private final Class<?> mainClass;
+        private final List<String> jvmOptions = new ArrayList<>();
+        private final List<String> arguments = new ArrayList<>();
+        private final Map<String, String> environment = new HashMap<>();
+        private Optional<Path> errorLog = Optional.empty();
+        private Optional<Consumer<String>> lineListener = Optional.empty();
+        private boolean watchesParent = true;
+
+        private Command(Class<?> mainClass) {
+            this.mainClass = mainClass;
+        }
+
+        /** Adds options of the JVM, such as {@code -Xmx256m}. */
+        public Command jvmOptions(String... options) {
+            return jvmOptions(List.of(options));
+        }
+
+        /** Adds a list of options of the JVM. */
+        public Command jvmOptions(List<String> options) {
+            jvmOptions.addAll(options);
+            return this;
+        }
+
+        /** Adds arguments for {@code main}, each as its {@code toString()}. Other users of the machine can read them. */
+        public Command arguments(Object... values) {
+            Stream.of(values).map(Object::toString).forEach(arguments::add);
+            return this;
+        }
+
+        /** Adds a variable to the environment that the child inherits. */
+        public Command environment(String name, String value) {
+            environment.put(name, value);
+            return this;
+        }
+
+        /** Appends the child's standard error to a file. Without this call it goes to the standard error of this process. */
+        public Command errorsTo(Path log) {
+            errorLog = Optional.of(log.toAbsolutePath());
+            return this;
+        }
+
+        /** Hands each line of the child's standard output to a listener, in order, on a thread of its own. */
+        public Command onLine(Consumer<String> listener) {
+            lineListener = Optional.of(listener);
+            return this;
+        }
+
+        /**
+         * Declares that the program exits when its standard input ends, which happens when the parent is gone. The child then
+         * has no thread that watches its parent, and can close its files in good order.
+         */
+        public Command endsWithItsInput() {
+            watchesParent = false;
+            return this;
+        }
+
+        /**
+         * Starts a child, and does not wait for its {@code main}.
+         *
+         * @throws UncheckedIOException if the process cannot be started, or the error log cannot be written
+         */
+        public ChildJvm start() {
+            return start(List.of());
+        }
+
+        ChildJvm start(List<String> firstArguments) {
+            ProcessBuilder builder = new ProcessBuilder(words(firstArguments));
+            builder.environment().putAll(environment);
+            try {
+                ChildJvm child =
+                        new ChildJvm(builder.redirectError(errorTarget()).start(), errorLog);
+                lineListener.ifPresentOrElse(child::readLines, () -> child.outputRead.complete(null));
+                return child;
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot start " + mainClass.getName(), e);
+            }
+        }
+
+        private List<String> words(List<String> firstArguments) {
+            List<String> words = new ArrayList<>();
+            words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            words.addAll(jvmOptions);
+            words.addAll(List.of("-cp", classPath()));
+            if (watchesParent) {
+                words.add(ParentWatchdog.class.getName());
+                words.add(Long.toString(ProcessHandle.current().pid()));
+            }
+            words.add(mainClass.getName());
+            words.addAll(firstArguments);
+            words.addAll(arguments);
+            return words;
+        }
+
+        /** Test runners put a modular application on the module path; the child gets those jars on its class path. */
+        private static String classPath() {
+            return Stream.of("java.class.path", "jdk.module.path")
+                    .map(property -> System.getProperty(property, ""))
+                    .filter(path -> !path.isEmpty())
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
+
+        private ProcessBuilder.Redirect errorTarget() throws IOException {
+            if (errorLog.isEmpty()) {
+                return ProcessBuilder.Redirect.INHERIT;
+            }
+            Files.createDirectories(errorLog.get().getParent());
+            return ProcessBuilder.Redirect.appendTo(errorLog.get().toFile());
+        }
+    }
+}

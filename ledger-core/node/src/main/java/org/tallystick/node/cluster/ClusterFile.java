@@ -1,0 +1,76 @@
+package org.tallystick.node.cluster;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.IntStream;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+
+/**
+ * What all processes of a cluster must know besides the genesis. Only the owner of the file can read it.
+ *
+ * @param names of the nodes, by index
+ * @param governors their names, by index
+ * @param ports on which the nodes listen for their peers, by index
+ */
+record ClusterFile(ClusterKeys keys, List<String> names, List<String> governors, List<Integer> ports) {
+    private static final String NAME = "local-cluster.properties";
+
+    static boolean existsIn(Path directory) {
+        return Files.exists(directory.resolve(NAME));
+    }
+
+    static ClusterFile load(Path directory) {
+        Properties values = new Properties();
+        try (Reader reader = Files.newBufferedReader(directory.resolve(NAME))) {
+            values.load(reader);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the cluster in " + directory, e);
+        }
+        return new ClusterFile(
+                new ClusterKeys(values.getProperty("secret")),
+                list(values, "node"),
+                list(values, "governor"),
+                list(values, "port").stream().map(Integer::valueOf).toList());
+    }
+
+    private static List<String> list(Properties values, String prefix) {
+        return IntStream.iterate(0, index -> values.containsKey(prefix + "." + index), index -> index + 1)
+                .mapToObj(index -> values.getProperty(prefix + "." + index))
+                .toList();
+    }
+
+    ClusterFile withPorts(List<Integer> otherPorts) {
+        return new ClusterFile(keys, names, governors, otherPorts);
+    }
+
+    /** Writes or replaces the file in one step. */
+    void save(Path directory) throws IOException {
+        Properties values = new Properties();
+        values.setProperty("secret", keys.secret());
+        putList(values, "node", names);
+        putList(values, "governor", governors);
+        putList(values, "port", ports);
+        StringWriter text = new StringWriter();
+        values.store(text, "A cluster on one machine. All of its keys follow from the secret.");
+
+        Path draft = directory.resolve(NAME + ".draft");
+        Files.deleteIfExists(draft);
+        OwnerOnlyFile.create(draft, text.toString().getBytes(StandardCharsets.UTF_8), JdkProvider.random());
+        Files.move(draft, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void putList(Properties values, String prefix, List<?> items) {
+        for (int index = 0; index < items.size(); index++) {
+            values.setProperty(prefix + "." + index, items.get(index).toString());
+        }
+    }
+}

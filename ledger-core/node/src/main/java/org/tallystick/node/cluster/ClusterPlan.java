@@ -1,0 +1,112 @@
+package org.tallystick.node.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.spi.consensus.ConsensusEngine;
+
+/** The choices made on a {@link LocalCluster.Builder}, and the founding of a ledger from them. */
+final class ClusterPlan {
+    static final String GENESIS_FILE = "genesis.json";
+
+    private static final int DEFAULT_VALIDATORS = 4;
+
+    String network = "local";
+    int validators = DEFAULT_VALIDATORS;
+    int observers;
+    int outsiders;
+    Optional<List<String>> names = Optional.empty();
+    Optional<List<String>> governors = Optional.empty();
+    ConsensusEngine engine = new BftEngine();
+    final List<Consumer<Genesis.Builder>> genesisChanges = new ArrayList<>();
+
+    /** Writes the files of a new cluster, or reserves the ports of the cluster that the directory has. */
+    void foundOrResume(Path directory, PortReservations ports) throws IOException {
+        if (ClusterFile.existsIn(directory)) {
+            resume(directory, ports);
+        } else {
+            found(directory, ports);
+        }
+    }
+
+    private void found(Path directory, PortReservations ports) throws IOException {
+        List<String> nodeNames = nodeNames();
+        List<Integer> reserved = nodeNames.stream().map(name -> ports.reserve()).toList();
+        ClusterFile file = new ClusterFile(ClusterKeys.random(), nodeNames, governorNames(), reserved);
+        Genesis genesis = genesis(file);
+        Files.createDirectories(directory);
+        GenesisFile.save(directory.resolve(GENESIS_FILE), genesis);
+        file.save(directory);
+    }
+
+    private void resume(Path directory, PortReservations ports) throws IOException {
+        ClusterFile file = ClusterFile.load(directory);
+        if (!file.names().equals(nodeNames())) {
+            throw new IllegalArgumentException(
+                    "the cluster in " + directory + " has the nodes " + file.names() + ", not " + nodeNames());
+        }
+        List<Integer> reserved = file.ports().stream().map(ports::reserve).toList();
+        file.withPorts(reserved).save(directory);
+    }
+
+    private List<String> nodeNames() {
+        if (validators < 1 || observers < 0 || outsiders < 0) {
+            throw new IllegalArgumentException("a cluster needs a validator, and no number of nodes is negative");
+        }
+        int size = validators + observers + outsiders;
+        List<String> chosen = names.orElseGet(() ->
+                IntStream.range(0, size).mapToObj(index -> "node-" + index).toList());
+        if (chosen.size() != size || chosen.stream().distinct().count() != size) {
+            throw new IllegalArgumentException("give " + size + " different names, one for each node, not " + chosen);
+        }
+        return chosen;
+    }
+
+    private List<String> governorNames() {
+        if (!engine.supportsReconfiguration()) {
+            return List.of();
+        }
+        return governors.orElseGet(() -> nodeNames().subList(0, validators));
+    }
+
+    private Genesis genesis(ClusterFile file) {
+        Genesis.Builder genesis = Genesis.builder(network, engine.name(), SystemRuntime.CLOCK.instant());
+        for (int node = 0; node < validators; node++) {
+            genesis.validator(file.keys().identity(node).validator(file.names().get(node)));
+        }
+        for (int node = validators; node < validators + observers; node++) {
+            genesis.node(file.keys().identity(node).nodeId());
+        }
+        if (!file.governors().isEmpty()) {
+            genesis.governance(governance(file));
+        }
+        genesisChanges.forEach(change -> change.accept(genesis));
+        return genesis.build();
+    }
+
+    private static Governance governance(ClusterFile file) {
+        List<Governor> seats = new ArrayList<>();
+        for (int index = 0; index < file.governors().size(); index++) {
+            seats.add(new Governor(
+                    file.governors().get(index),
+                    AccountCodec.idOf(file.keys().governor(index).publicKey()),
+                    file.keys().recovery(index).publicKey()));
+        }
+        seats.sort(Comparator.comparing(Governor::account));
+        int majority = seats.size() / 2 + 1;
+        return new Governance(seats, majority, majority);
+    }
+}

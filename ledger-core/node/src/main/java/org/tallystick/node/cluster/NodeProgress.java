@@ -1,0 +1,54 @@
+package org.tallystick.node.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+
+/**
+ * How far a node has come. A node in a child JVM sends it to its parent as a line of text.
+ *
+ * @param height of its last final block; -1 while it is starting
+ * @param head the hash of that block, in hexadecimal
+ * @param running whether it is synchronized and calls can become final
+ * @param health the code of its health, for messages
+ */
+record NodeProgress(long height, String head, boolean running, String health) {
+    static final NodeProgress STARTING = new NodeProgress(-1, "", false, "Starting");
+
+    /** Tells these lines from what contracts and libraries print. */
+    private static final String MARKER = "tallystick-progress";
+
+    private static final int WORDS = 5;
+
+    static NodeProgress of(Ledger ledger) {
+        Health health = ledger.health();
+        BlockRef head = ledger.head();
+        return new NodeProgress(head.height(), head.hash().toHex(), health.isRunning(), health.code());
+    }
+
+    /** Empty for any other line, and for one that was cut short before its last word. */
+    static Optional<NodeProgress> parse(String line) {
+        String[] words = line.split(" ", WORDS);
+        if (words.length < WORDS || !words[0].equals(MARKER)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new NodeProgress(Long.parseLong(words[1]), words[2], Boolean.parseBoolean(words[3]), words[4]));
+    }
+
+    static boolean haveTheSameHead(List<NodeProgress> nodes) {
+        return !nodes.contains(STARTING)
+                && nodes.stream().map(NodeProgress::head).distinct().count() == 1;
+    }
+
+    String toLine() {
+        return MARKER + " " + height + " " + head + " " + running + " " + health;
+    }
+
+    @Override
+    public String toString() {
+        return height < 0 ? health : health + " at height " + height;
+    }
+}

@@ -1,0 +1,79 @@
+package org.tallystick.node.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * TCP ports of 127.0.0.1 that stay free for one cluster, also while their nodes are down. Safe for use by several threads.
+ *
+ * <p>Two parties could take such a port. The operating system does not, because the ports lie below the range that it hands out
+ * (from 32,768 on Linux, from 49,152 elsewhere). Another cluster does not, in any process, because a reservation holds the UDP
+ * port with the same number as a lock. The operating system releases that lock when its process dies.
+ */
+final class PortReservations implements AutoCloseable {
+    private static final int FIRST_PORT = 20_000;
+    private static final int LAST_PORT = 29_999;
+    private static final int MAX_ATTEMPTS = 1_000;
+
+    private final List<DatagramSocket> locks = new ArrayList<>();
+
+    static InetSocketAddress addressOf(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    }
+
+    /** Reserves any port. */
+    int reserve() {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT + 1);
+            if (tryReserve(port)) {
+                return port;
+            }
+        }
+        throw new UncheckedIOException(new IOException("no port from " + FIRST_PORT + " to " + LAST_PORT + " is free"));
+    }
+
+    /** Reserves the given port if it is free, and any other if it is not. */
+    int reserve(int preferred) {
+        return tryReserve(preferred) ? preferred : reserve();
+    }
+
+    private synchronized boolean tryReserve(int port) {
+        InetSocketAddress address = addressOf(port);
+        DatagramSocket lock;
+        try {
+            lock = new DatagramSocket(address);
+        } catch (SocketException reservedAlready) {
+            return false;
+        }
+        if (!canListenOn(address)) {
+            lock.close();
+            return false;
+        }
+        locks.add(lock);
+        return true;
+    }
+
+    private static boolean canListenOn(InetSocketAddress address) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(address);
+            return true;
+        } catch (IOException inUse) {
+            return false;
+        }
+    }
+
+    /** Releases all ports. */
+    @Override
+    public synchronized void close() {
+        locks.forEach(DatagramSocket::close);
+        locks.clear();
+    }
+}

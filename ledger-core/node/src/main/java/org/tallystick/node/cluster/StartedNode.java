@@ -1,0 +1,77 @@
+package org.tallystick.node.cluster;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.tallystick.api.Ledger;
+
+/** A node that its cluster has started and not yet stopped. */
+sealed interface StartedNode {
+    /** Empty for a program of the application, which does not tell. */
+    Optional<NodeProgress> progress();
+
+    /** Why the node has ended without being asked to; empty while it runs. */
+    default Optional<String> crash() {
+        return Optional.empty();
+    }
+
+    /** Begins an orderly stop without waiting for it, so that several nodes stop at the same time. */
+    default void requestStop() {}
+
+    /** Stops the node in good order, and blocks until it is gone. */
+    void stop();
+
+    /** Stops the node as abruptly as is possible, and blocks until it is gone. */
+    void kill();
+
+    /** A node in this JVM. */
+    record Embedded(Ledger ledger) implements StartedNode {
+        @Override
+        public Optional<NodeProgress> progress() {
+            return Optional.of(NodeProgress.of(ledger));
+        }
+
+        @Override
+        public void stop() {
+            ledger.close();
+        }
+
+        @Override
+        public void kill() {
+            ledger.close();
+        }
+    }
+
+    /** A node in a child JVM. */
+    record Spawned(ChildJvm child, Supplier<Optional<NodeProgress>> lastReport) implements StartedNode {
+        private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+
+        @Override
+        public Optional<NodeProgress> progress() {
+            return lastReport.get();
+        }
+
+        @Override
+        public Optional<String> crash() {
+            if (child.isAlive()) {
+                return Optional.empty();
+            }
+            return Optional.of("exit code " + child.process().exitValue() + ", " + child.lastError());
+        }
+
+        @Override
+        public void requestStop() {
+            child.closeInput();
+        }
+
+        @Override
+        public void stop() {
+            child.stop(STOP_LIMIT);
+        }
+
+        @Override
+        public void kill() {
+            child.kill();
+        }
+    }
+}

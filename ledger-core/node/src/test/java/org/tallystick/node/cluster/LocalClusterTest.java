@@ -1,0 +1,162 @@
+package org.tallystick.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.poa.PoaEngine;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Identity;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.node.Notebook;
+
+/** Founding, and clusters of one node. {@link LocalClusterIT} runs several nodes and processes. */
+@Timeout(300)
+class LocalClusterTest {
+    @TempDir
+    private Path directory;
+
+    private LocalCluster.Builder oneValidator() {
+        return LocalCluster.in(directory).validators(1).contract(new Notebook());
+    }
+
+    @Test
+    void theGenesisHasValidatorsObserversAndGovernorsButNoOutsiders() {
+        LocalCluster.Builder builder = LocalCluster.in(directory)
+                .observers(1)
+                .outsiders(1)
+                .network("towns")
+                .builtInContracts(TokenContract.ID);
+        try (LocalCluster cluster = builder.found()) {
+            Genesis genesis = cluster.genesis();
+            Governance governance = genesis.governance().orElseThrow();
+
+            assertThat(cluster.size()).isEqualTo(6);
+            assertThat(genesis.network()).isEqualTo("towns");
+            assertThat(genesis.lists(TokenContract.ID)).isTrue();
+            assertThat(genesis.config().validators().validators()).hasSize(4).contains(cluster.validator(3));
+            assertThat(genesis.admits(cluster.identity(4).nodeId())).isTrue();
+            assertThat(genesis.admits(cluster.identity(5).nodeId())).isFalse();
+            assertThat(governance.threshold()).isEqualTo(3);
+            assertThat(governance.governors())
+                    .hasSize(4)
+                    .contains(new Governor(
+                            "node-2",
+                            AccountCodec.idOf(cluster.governorKey(2).publicKey()),
+                            cluster.recoveryKey(2).publicKey()));
+        }
+    }
+
+    @Test
+    void anEngineThatCannotChangeItsValidatorsGetsNoGovernors() {
+        try (LocalCluster cluster =
+                LocalCluster.in(directory).engine(new PoaEngine()).found()) {
+            assertThat(cluster.genesis().engine()).isEqualTo(PoaEngine.NAME);
+            assertThat(cluster.genesis().governance()).isEmpty();
+        }
+    }
+
+    @Test
+    void namesMustFitTheNodesAndTheClusterInTheDirectory() {
+        assertThatThrownBy(() -> oneValidator().names("assen", "breda").found()).hasMessageContaining("1 different");
+        assertThat(LocalCluster.existsIn(directory)).isFalse();
+
+        oneValidator().names("assen").found().close();
+
+        assertThatThrownBy(() -> oneValidator().names("breda").found()).hasMessageContaining("has the nodes [assen]");
+    }
+
+    @Test
+    void anotherProcessSeesTheSameKeysAndAddressesAndAnotherClusterDoesNot() {
+        try (LocalCluster cluster = oneValidator().found();
+                LocalCluster attached = LocalCluster.attach(directory);
+                LocalCluster other = LocalCluster.in(directory.resolve("other")).found()) {
+            assertThat(attached.genesis()).isEqualTo(cluster.genesis());
+            assertThat(attached.validator(0)).isEqualTo(cluster.validator(0)).isNotEqualTo(other.validator(0));
+            assertThat(attached.address(0)).isEqualTo(cluster.address(0)).isNotEqualTo(other.address(0));
+            assertThat(attached.accountKey("alice").publicKey())
+                    .isEqualTo(cluster.accountKey("alice").publicKey())
+                    .isNotEqualTo(cluster.accountKey("bob").publicKey())
+                    .isNotEqualTo(other.accountKey("alice").publicKey());
+        }
+    }
+
+    @Test
+    void anApplicationOpensTheExportedIdentity() {
+        try (LocalCluster cluster = oneValidator().found()) {
+            Path keyFile = directory.resolve("node.p12");
+            char[] passphrase = "a passphrase".toCharArray();
+
+            cluster.exportIdentity(0, keyFile, passphrase);
+
+            assertThat(Identity.openOrCreate(keyFile, passphrase).validator("node-0"))
+                    .isEqualTo(cluster.validator(0));
+        }
+    }
+
+    @Test
+    void aClusterResumesWithItsBlocksAndLeavesAPortThatIsTakenByThen() throws IOException {
+        try (ServerSocket intruder = new ServerSocket()) {
+            InetSocketAddress firstAddress;
+            try (LocalCluster cluster = oneValidator().found().startAll()) {
+                cluster.decide(new Notebook.WritePage(1, "kept"));
+                cluster.stop(0);
+                firstAddress = cluster.address(0);
+                intruder.bind(firstAddress);
+            }
+
+            try (LocalCluster cluster = oneValidator().found().startAll()) {
+                assertThat(cluster.address(0)).isNotEqualTo(firstAddress);
+                assertThat(cluster.node(0).query(new Notebook.ReadPage(1)).join())
+                        .contains(new Notebook.PageContent("kept"));
+            }
+        }
+    }
+
+    @Test
+    void aMajorityOfGovernorsDecidesAndARevertIsThrown() {
+        try (LocalCluster cluster =
+                oneValidator().governors("assen", "breda", "cuijk").found()) {
+            assertThatThrownBy(() -> cluster.decide(new Notebook.WritePage(1, "early")))
+                    .hasMessageContaining("needs a node in this JVM");
+            Ledger node = cluster.start(0);
+
+            cluster.decide(new Notebook.WritePage(1, "decided"));
+
+            assertThat(node.query(new Notebook.ReadPage(1)).join()).contains(new Notebook.PageContent("decided"));
+            cluster.awaitRunning();
+            cluster.awaitHeight(node.head().height());
+            assertThatThrownBy(() -> cluster.decide(new Notebook.WritePage(1, "again")))
+                    .hasMessageContainingAll("has reverted", "PageTaken");
+        }
+    }
+
+    @Test
+    void waitingInVainNamesTheStateOfEachNodeAndAClosedClusterStartsNothing() {
+        LocalCluster cluster =
+                oneValidator().observers(1).timeout(Duration.ofMillis(50)).found();
+        try (cluster) {
+            assertThatThrownBy(() -> cluster.awaitHeight(0)).hasMessageContaining("no node to wait for");
+            cluster.start(0);
+
+            assertThatThrownBy(() -> cluster.awaitHeight(1_000))
+                    .hasMessageContainingAll("height 1000", "node-0: ", "at height 0", "node-1: stopped");
+            assertThatThrownBy(() -> cluster.awaitRunning(1)).hasMessage("node-1 is not started");
+            assertThatThrownBy(() -> cluster.node(1)).hasMessage("node-1 does not run in this JVM");
+        }
+
+        assertThat(cluster.nodes()).isEmpty();
+        assertThatThrownBy(() -> cluster.start(0)).hasMessage("the cluster is closed");
+    }
+}
