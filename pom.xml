@@ -84,6 +84,7 @@
     <accp.version>2.5.0</accp.version>
     <accp.classifier>linux-x86_64</accp.classifier>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
     <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <jackson.version>3.2.4</jackson.version>
@@ -284,6 +285,11 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

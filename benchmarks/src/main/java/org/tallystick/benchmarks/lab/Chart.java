@@ -40,15 +40,6 @@ final class Chart {
         this.up = up;
     }
 
-    /** The beginning of a page of charts. */
-    static String pageHead(String title) {
-        return "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>" + escape(title)
-                + "</title>\n<style>"
-                + "body{font-family:sans-serif;max-width:1500px;margin:2em auto;padding:0 1em}figure{display:inline-block;"
-                + "width:48%;min-width:420px;margin:0 0 1em}table{border-collapse:collapse;font-size:12px}td,th{border:1px"
-                + " solid #ccc;padding:2px 6px;text-align:right}div{overflow-x:auto}</style></head><body>\n";
-    }
-
     void add(String line, double across, double up) {
         lines.computeIfAbsent(line, unused -> new TreeMap<>()).put(across, up);
     }

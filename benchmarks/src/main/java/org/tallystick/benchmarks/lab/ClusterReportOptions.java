@@ -95,11 +95,11 @@ final class ClusterReportOptions {
         ClusterSweep sweep = new ClusterSweep(out, all, settings, runner, progress);
         int failed = sweep.run();
         List<Map<String, Object>> results = sweep.results();
-        long there = results.stream()
+        long measured = results.stream()
                 .filter(result -> Figures.number(result, "load") == 0)
                 .count();
-        new ClusterPage(out, results, about(settings, there, all.size())).write();
-        progress.println(there + " of " + all.size() + " clusters are in " + out.resolve("index.html"));
+        ClusterSweepReport.of(results, about(settings, measured, all.size())).writeTo(out);
+        progress.println(measured + " of " + all.size() + " clusters are in " + out.resolve("index.html"));
         boolean good = results.stream().allMatch(result -> Boolean.TRUE.equals(result.get("good")));
         return failed > 0 ? ExitStatus.CANNOT_RUN : ExitStatus.of(good);
     }
@@ -112,14 +112,14 @@ final class ClusterReportOptions {
         return given == null ? usual : given;
     }
 
-    private static String about(ClusterSeries.Settings settings, long there, int all) {
+    private static String about(ClusterSeries.Settings settings, long measured, int all) {
         return String.format(
                 Locale.ROOT,
                 "%d processors, Java %s; %d of %d clusters, each warmed up for %.0f s and then measured for %.0f s at each"
                         + " load; signatures: %s; the peak is that of %d clients.",
                 Runtime.getRuntime().availableProcessors(),
                 System.getProperty("java.version"),
-                there,
+                measured,
                 all,
                 settings.warmupMillis() / 1000.0,
                 settings.durationMillis() / 1000.0,

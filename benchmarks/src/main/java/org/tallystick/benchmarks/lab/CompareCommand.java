@@ -141,7 +141,7 @@ final class CompareCommand implements Callable<Integer> {
                 results.add(Json.read(file(manifest)));
             }
         }
-        new CompareReport(out, sweep, results).write();
+        new CompareReport(sweep, results).page().writeTo(out);
         System.out.println(results.size() + " of " + sweep.runs().size() + " runs are in " + out.resolve("index.html"));
         boolean good = results.stream()
                 .allMatch(result -> result.get("safety").equals("held")

@@ -1,66 +1,63 @@
 package org.tallystick.benchmarks.lab;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import org.tallystick.benchmarks.Json;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.benchmarks.lab.ResultPage.Column;
 
-/** Writes the results of a sweep: CSV, JSON, charts, and a page with all of them. */
+/** Chooses the columns and charts for the results of a {@link Sweep} of simulated runs. */
 final class CompareReport {
-    private static final List<String> COLUMNS = List.of(
-            "engine",
-            "validators",
-            "network",
-            "faults",
-            "seed",
-            "throughput_per_s",
-            "finality_p50_ms",
-            "finality_p99_ms",
-            "finality_p50_delays",
-            "three_delay_bound_ms",
-            "finality_p50_to_bound",
-            "receipt_p50_ms",
-            "receipt_p99_ms",
-            "messages_per_commit",
-            "bytes_per_commit",
-            "abandoned_blocks",
-            "recovery_ms",
-            "forks",
-            "safety",
-            "liveness",
-            "trace_hash",
-            "manifest_hash");
+    private static final List<Column> COLUMNS = Stream.of(
+                    "engine",
+                    "validators",
+                    "network",
+                    "faults",
+                    "seed",
+                    "throughput_per_s",
+                    "finality_p50_ms",
+                    "finality_p99_ms",
+                    "finality_p50_delays",
+                    "three_delay_bound_ms",
+                    "finality_p50_to_bound",
+                    "receipt_p50_ms",
+                    "receipt_p99_ms",
+                    "messages_per_commit",
+                    "bytes_per_commit",
+                    "abandoned_blocks",
+                    "recovery_ms",
+                    "forks",
+                    "safety",
+                    "liveness",
+                    "trace_hash",
+                    "manifest_hash")
+            .map(Column::of)
+            .toList();
 
-    private final Path out;
     private final Sweep sweep;
     private final List<Map<String, Object>> results;
 
-    CompareReport(Path out, Sweep sweep, List<Map<String, Object>> results) {
-        this.out = out;
+    CompareReport(Sweep sweep, List<Map<String, Object>> results) {
         this.sweep = sweep;
         this.results = results;
     }
 
-    void write() throws IOException {
-        Json.write(out.resolve("results.json"), Map.of("runs", results));
-        Files.writeString(out.resolve("results.csv"), csv());
-        StringBuilder page = new StringBuilder(Chart.pageHead("Comparison"));
-        page.append("<h1>Consensus engines compared</h1>\n<p>Network " + Chart.escape(sweep.network()) + ", load "
-                + Chart.escape(sweep.load().toString()) + ", clients busy for " + sweep.lasting() / 1_000_000_000
-                + " s of simulated time, " + sweep.seeds() + " seed(s) from " + sweep.firstSeed() + "; "
-                + results.size()
-                + " of " + sweep.runs().size() + " runs. Each run is repeated exactly by its settings and seed.</p>\n");
-        int number = 0;
-        for (Chart chart : charts()) {
-            String file = "chart-" + ++number + ".svg";
-            Files.writeString(out.resolve(file), chart.svg());
-            page.append("<figure>").append(chart.svg()).append("</figure>\n");
-        }
-        Files.writeString(out.resolve("index.html"), page.append(table()).append("</body></html>\n"));
+    ResultPage page() {
+        String about = String.format(
+                Locale.ROOT,
+                "Network %s, load %s, clients busy for %d s of simulated time, %d seed(s) from %d; %d of %d runs."
+                        + " Each run is repeated exactly by its settings and seed.",
+                sweep.network(),
+                sweep.load(),
+                Duration.ofNanos(sweep.lasting()).toSeconds(),
+                sweep.seeds(),
+                sweep.firstSeed(),
+                results.size(),
+                sweep.runs().size());
+        return new ResultPage("Consensus engines compared", List.of(about), charts(), COLUMNS, results);
     }
 
     private List<Chart> charts() {
@@ -80,17 +77,10 @@ final class CompareReport {
     /** One line for each engine and list of faults; the mean over seeds. */
     private Chart overValidators(String title, String unit, String figure) {
         Chart chart = new Chart(title, "validators", unit);
-        Map<String, double[]> sums = new TreeMap<>();
-        for (Map<String, Object> result : results) {
-            double[] sum =
-                    sums.computeIfAbsent(name(result) + "\t" + result.get("validators"), unused -> new double[2]);
-            sum[0] += number(result, figure);
-            sum[1]++;
-        }
-        sums.forEach((key, sum) -> {
-            String[] parts = key.split("\t");
-            chart.add(parts[0], Double.parseDouble(parts[1]), sum[0] / sum[1]);
-        });
+        Map<Point, Double> means = results.stream()
+                .collect(Collectors.groupingBy(
+                        Point::of, Collectors.averagingDouble(result -> Figures.number(result, figure))));
+        means.forEach((point, mean) -> chart.add(point.line(), point.validators(), mean));
         return chart;
     }
 
@@ -99,7 +89,7 @@ final class CompareReport {
         Chart chart = new Chart(
                 "Distribution of finality, without faults", "ms from proposal", "percent of blocks and nodes");
         for (Map<String, Object> result : results) {
-            if (result.get("faults").equals("") && number(result, "seed") == sweep.firstSeed()) {
+            if (result.get("faults").equals("") && Figures.number(result, "seed") == sweep.firstSeed()) {
                 List<Number> quantiles = (List<Number>) result.get("finality_percentiles_ms");
                 for (int i = 0; i < quantiles.size(); i++) {
                     chart.add(
@@ -112,40 +102,12 @@ final class CompareReport {
         return chart;
     }
 
-    private static String name(Map<String, Object> result) {
-        String faults = String.valueOf(result.get("faults"));
-        return result.get("engine") + (faults.isEmpty() ? "" : ", " + faults);
-    }
-
-    private static double number(Map<String, Object> result, String figure) {
-        return result.get(figure) instanceof Number number ? number.doubleValue() : 0;
-    }
-
-    private String csv() {
-        StringBuilder csv = new StringBuilder(String.join(",", COLUMNS)).append('\n');
-        for (Map<String, Object> result : results) {
-            List<String> cells = new ArrayList<>();
-            for (String column : COLUMNS) {
-                String cell = String.valueOf(result.get(column));
-                cells.add(cell.contains(",") ? '"' + cell + '"' : cell);
-            }
-            csv.append(String.join(",", cells)).append('\n');
+    /** Where a result lies in a chart. Results that differ only in their seeds share a point. */
+    private record Point(String line, double validators) {
+        static Point of(Map<String, Object> result) {
+            String faults = String.valueOf(result.get("faults"));
+            String line = result.get("engine") + (faults.isEmpty() ? "" : ", " + faults);
+            return new Point(line, Figures.number(result, "validators"));
         }
-        return csv.toString();
-    }
-
-    private String table() {
-        StringBuilder table = new StringBuilder("<h2>All runs</h2>\n<div><table><tr>");
-        COLUMNS.forEach(
-                column -> table.append("<th>").append(column.replace('_', ' ')).append("</th>"));
-        for (Map<String, Object> result : results) {
-            table.append("</tr>\n<tr>");
-            for (String column : COLUMNS) {
-                String cell = String.valueOf(result.get(column));
-                String shown = cell.length() == 64 ? cell.substring(0, 12) : cell;
-                table.append("<td>").append(Chart.escape(shown)).append("</td>");
-            }
-        }
-        return table.append("</tr></table></div>\n").toString();
     }
 }

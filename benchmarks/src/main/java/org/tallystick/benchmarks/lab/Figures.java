@@ -2,26 +2,35 @@ package org.tallystick.benchmarks.lab;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Reads figures of results. */
+/** Reads figures from results, which are the nested maps of a JSON file. A path names one key for each level. */
 final class Figures {
     private Figures() {}
 
-    /** The number under a path of names; 0 when there is none. */
-    static double number(Map<String, Object> figures, String... path) {
-        Object at = figures;
+    /** The value at a path; empty if there is none. */
+    static Optional<Object> find(Map<String, Object> result, List<String> path) {
+        Object value = result;
         for (String name : path) {
-            at = at instanceof Map<?, ?> map ? map.get(name) : null;
+            value = value instanceof Map<?, ?> map ? map.get(name) : null;
         }
-        return at instanceof Number number ? number.doubleValue() : 0;
+        return Optional.ofNullable(value);
     }
 
-    /** The median of a number over several results; 0 of none. */
+    /** The number at a path; 0 if there is none. */
+    static double number(Map<String, Object> result, String... path) {
+        return find(result, List.of(path)).orElse(null) instanceof Number number ? number.doubleValue() : 0;
+    }
+
+    /** The median of a number over several results; 0 if there are no results. */
     static double median(List<Map<String, Object>> results, String... path) {
-        double[] all = results.stream()
-                .mapToDouble(each -> number(each, path))
+        double[] sorted = results.stream()
+                .mapToDouble(result -> number(result, path))
                 .sorted()
                 .toArray();
-        return all.length == 0 ? 0 : (all[(all.length - 1) / 2] + all[all.length / 2]) / 2;
+        if (sorted.length == 0) {
+            return 0;
+        }
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 }

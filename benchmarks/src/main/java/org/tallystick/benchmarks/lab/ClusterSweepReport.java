@@ -1,0 +1,152 @@
+package org.tallystick.benchmarks.lab;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.tallystick.benchmarks.lab.ResultPage.Column;
+
+/** Chooses the columns and charts for the results of a {@link ClusterSweep}. */
+final class ClusterSweepReport {
+    private static final double MICROS_PER_MILLI = 1_000;
+
+    private static final String LOADS_EXPLAINED =
+            "The peak is the throughput of a closed loop. Each offered load is an open loop:"
+                    + " transfers are due at fixed moments, whatever becomes of earlier ones. Each is timed from the moment at which"
+                    + " it was due, so a cluster that falls behind cannot hide it. A transfer that a busy node rejects counts as"
+                    + " refused, and is not sent again. One cluster takes all loads of a line, one after another.";
+
+    private static final String LIMITS_EXPLAINED =
+            "Dashed lines are limits of the machine. They were measured after the last"
+                    + " load while the nodes were idle, and are medians over the clusters. Checks: all processors verify"
+                    + " signatures, each signature once for each node. The dark line is the bare provider of signatures, the others"
+                    + " are the library's verifier. Sync: a write and an fdatasync, by one process or by those of all nodes.";
+
+    private static final List<Column> COLUMNS = List.of(
+            Column.of("engine"),
+            Column.of("nodes"),
+            Column.of("payload"),
+            Column.of("load"),
+            Column.at("offered_per_s", "rate"),
+            Column.of("clients"),
+            Column.at("throughput_per_s", "throughput_tps"),
+            Column.of("submitted"),
+            Column.of("acknowledged"),
+            Column.of("refused"),
+            Column.of("overdue"),
+            Column.of("indeterminate"),
+            Column.at("p50_ms", "finality_ms", "p50"),
+            Column.at("p90_ms", "finality_ms", "p90"),
+            Column.at("p99_ms", "finality_ms", "p99"),
+            Column.at("p999_ms", "finality_ms", "p999"),
+            Column.at("max_ms", "finality_ms", "max"),
+            Column.of("core_ms_per_tx"),
+            Column.of("rss_mb_max"),
+            Column.at("bound_bare_provider_per_s", "bound", "bare_provider_tps"),
+            Column.at("bound_unknown_key_per_s", "bound", "unknown_key_tps"),
+            Column.at("bound_known_key_per_s", "bound", "known_key_tps"),
+            Column.at("bound_batched_per_s", "bound", "batched_tps"),
+            Column.at("ratio_to_bare_provider", "bound", "bare_provider_ratio"),
+            Column.at("ratio_to_unknown_key", "bound", "unknown_key_ratio"),
+            Column.at("ratio_to_batched", "bound", "batched_ratio"),
+            Column.at("loopback_us", "limits", "loopback_round_trip_us"),
+            Column.at("sync_alone_us", "limits", "sync_alone_us_p50"),
+            Column.at("sync_together_us", "limits", "sync_together_us_p50"),
+            Column.of("good"),
+            Column.of("command"));
+
+    private ClusterSweepReport() {}
+
+    /** The report. Its first paragraph is {@code about}, which says how the results were measured. */
+    static ResultPage of(List<Map<String, Object>> results, String about) {
+        List<String> paragraphs = List.of(about, LOADS_EXPLAINED, LIMITS_EXPLAINED);
+        return new ResultPage("A cluster of processes on one machine", paragraphs, charts(results), COLUMNS, results);
+    }
+
+    /** For each number of nodes the peaks, and then for each payload the throughput and the latency. */
+    private static List<Chart> charts(List<Map<String, Object>> results) {
+        List<Chart> charts = new ArrayList<>();
+        for (double nodes : valuesOf("nodes", results)) {
+            List<Map<String, Object>> ofNodes = having("nodes", nodes, results);
+            charts.add(peaks(nodes, ofNodes));
+            for (double payload : valuesOf("payload", ofNodes)) {
+                List<Map<String, Object>> group = having("payload", payload, ofNodes);
+                String titleSuffix = String.format(Locale.ROOT, ", %.0f nodes, %.0f bytes", nodes, payload);
+                charts.add(throughput(titleSuffix, group));
+                charts.add(latency(titleSuffix, group));
+            }
+        }
+        return charts;
+    }
+
+    private static Chart peaks(double nodes, List<Map<String, Object>> group) {
+        String title = String.format(Locale.ROOT, "Peak, %.0f nodes", nodes);
+        Chart chart = new Chart(title, "bytes of call data", "transfers a second");
+        for (Map<String, Object> result : having("load", 0, group)) {
+            chart.add(engine(result), Figures.number(result, "payload"), Figures.number(result, "throughput_tps"));
+        }
+        addSignatureLimits(chart, group);
+        return chart;
+    }
+
+    private static Chart throughput(String titleSuffix, List<Map<String, Object>> group) {
+        Chart chart = new Chart("Throughput" + titleSuffix, "transfers a second offered", "transfers a second final")
+                .logarithmic(hasSeveralEngines(group), false);
+        for (Map<String, Object> result : group) {
+            double offered = Figures.number(result, "rate");
+            if (offered > 0) {
+                chart.add(engine(result), offered, Figures.number(result, "throughput_tps"));
+            }
+        }
+        addSignatureLimits(chart, group);
+        return chart;
+    }
+
+    private static void addSignatureLimits(Chart chart, List<Map<String, Object>> group) {
+        chart.limit("checks, bare", Figures.median(group, "bound", "bare_provider_tps"));
+        chart.limit("unknown keys", Figures.median(group, "bound", "unknown_key_tps"));
+        chart.limit("known keys", Figures.median(group, "bound", "known_key_tps"));
+        chart.limit("in batches", Figures.median(group, "bound", "batched_tps"));
+    }
+
+    private static Chart latency(String titleSuffix, List<Map<String, Object>> group) {
+        Chart chart = new Chart("Time to finality" + titleSuffix, "transfers a second offered", "ms")
+                .logarithmic(hasSeveralEngines(group), true);
+        for (Map<String, Object> result : group) {
+            double offered = Figures.number(result, "rate");
+            for (String percentile : List.of("p50", "p99", "p999")) {
+                double ms = Figures.number(result, "finality_ms", percentile);
+                if (offered > 0 && ms > 0) {
+                    chart.add(engine(result) + " " + percentile, offered, ms);
+                }
+            }
+        }
+        chart.limit("sync, all nodes", Figures.median(group, "limits", "sync_together_us_p50") / MICROS_PER_MILLI);
+        chart.limit("sync, one", Figures.median(group, "limits", "sync_alone_us_p50") / MICROS_PER_MILLI);
+        chart.limit("round trip", Figures.median(group, "limits", "loopback_round_trip_us") / MICROS_PER_MILLI);
+        return chart;
+    }
+
+    /** Engines differ by an order of magnitude, so a chart with several needs a logarithmic axis. */
+    private static boolean hasSeveralEngines(List<Map<String, Object>> group) {
+        return group.stream().map(ClusterSweepReport::engine).distinct().count() > 1;
+    }
+
+    private static String engine(Map<String, Object> result) {
+        return String.valueOf(result.get("engine"));
+    }
+
+    private static NavigableSet<Double> valuesOf(String figure, List<Map<String, Object>> results) {
+        TreeSet<Double> values = new TreeSet<>();
+        results.forEach(result -> values.add(Figures.number(result, figure)));
+        return values;
+    }
+
+    private static List<Map<String, Object>> having(String figure, double value, List<Map<String, Object>> results) {
+        return results.stream()
+                .filter(result -> Figures.number(result, figure) == value)
+                .toList();
+    }
+}
