@@ -18,15 +18,18 @@ import java.util.stream.IntStream;
 
 /** An HTTP client that costs little beside the node, and can misbehave. */
 final class RawHttp implements AutoCloseable {
+    private static final String CONTENT_LENGTH = "content-length: ";
+
     private final Socket socket;
     private final String host;
-    private BufferedReader in;
+    private BufferedReader in; // made on demand, because thousands of connections never read
 
+    /** The work of one client, which goes on while {@code running} is true. */
     interface Client {
-        void run(int index, BooleanSupplier on) throws Exception;
+        void run(int index, BooleanSupplier running) throws Exception;
     }
 
-    /** Connects from the loopback address that ends in a number. */
+    /** Connects from the address {@code 127.0.0.from}. */
     RawHttp(URI gateway, int from) throws IOException {
         socket = new Socket(
                 InetAddress.getLoopbackAddress(),
@@ -37,10 +40,10 @@ final class RawHttp implements AutoCloseable {
         host = gateway.getAuthority();
     }
 
-    /** Runs clients on threads of their own until the result is closed. */
+    /** Runs clients on threads of their own until the result is closed. Closing throws if a client has failed. */
     static AutoCloseable clients(int count, Client client) {
         ExecutorService threads = Executors.newFixedThreadPool(count);
-        List<Future<Object>> all = IntStream.range(0, count)
+        List<Future<Object>> results = IntStream.range(0, count)
                 .mapToObj(index -> threads.submit(() -> {
                     client.run(index, () -> !threads.isShutdown());
                     return null;
@@ -48,8 +51,8 @@ final class RawHttp implements AutoCloseable {
                 .toList();
         return () -> {
             threads.shutdown();
-            for (Future<Object> one : all) {
-                one.get();
+            for (Future<Object> result : results) {
+                result.get();
             }
         };
     }
@@ -58,20 +61,33 @@ final class RawHttp implements AutoCloseable {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Sends a request, such as {@code GET /v1/status}, with one more header line and a body in ASCII. */
     void send(String request, String header, String json) throws IOException {
         write(request + " HTTP/1.1\r\n" + header + "\r\nHost: " + host
                 + "\r\nContent-Type: application/json\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
     }
 
+    /** Sends a request, and returns the body of the response. */
     String ask(String request, String header, String json) throws IOException {
         send(request, header, json);
-        in = in == null
-                ? new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1))
-                : in;
+        if (in == null) {
+            in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+        }
+        return readBody(readContentLength());
+    }
+
+    /** Reads the head of a response. Without a length it gives 1, so that reading the body notices a closed connection. */
+    private int readContentLength() throws IOException {
         int length = 1;
         for (String line = in.readLine(); line != null && !line.isEmpty(); line = in.readLine()) {
-            length = line.startsWith("content-length: ") ? Integer.parseInt(line.split(" ")[1]) : length;
+            if (line.startsWith(CONTENT_LENGTH)) {
+                length = Integer.parseInt(line.substring(CONTENT_LENGTH.length()));
+            }
         }
+        return length;
+    }
+
+    private String readBody(int length) throws IOException {
         CharBuffer body = CharBuffer.allocate(length);
         while (body.hasRemaining()) {
             if (in.read(body) < 0) {

@@ -1,22 +1,26 @@
 package org.tallystick.benchmarks.lab;
 
+import static org.tallystick.benchmarks.Output.say;
+
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
 import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.explore.Coverage;
 import org.tallystick.testkit.sim.explore.Explorer;
 import org.tallystick.testkit.sim.explore.Finding;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Very many random runs. */
+/** Plays random scenarios of each engine, and reports what they covered and which of them failed. */
 @Command(
         name = "explore",
         sortOptions = false,
@@ -82,70 +86,83 @@ final class ExploreCommand implements Callable<Integer> {
     private Path json;
 
     @Override
-    public Integer call() throws Exception {
-        boolean beyond = byzantine.equals("f+1");
-        if (!beyond && !byzantine.equals("f")) {
-            throw new IllegalArgumentException("--byzantine is f or f+1, not \"" + byzantine + "\"");
-        }
-        List<SimEngine> engines = engine == null ? Engines.all() : List.of(Engines.named(engine));
-        if (beyond) {
-            engines = engines.stream().filter(SimEngine::namesCulprits).toList();
-        }
-        if (engines.isEmpty()) {
-            throw new IllegalArgumentException("--byzantine f+1 is for an engine that names culprits, not " + engine);
-        }
-        if (runs < 1 || threads < 0 || findings < 1 || shrinking < 0 || !(coreMinutes > 0)) {
-            throw new IllegalArgumentException(
-                    "--runs, --findings and --core-minutes are above 0, --threads and" + " --shrinking not below");
-        }
-        Map<String, Object> all = new LinkedHashMap<>();
-        boolean good = true;
-        for (SimEngine each : engines) {
-            Explorer.Plan plan = new Explorer.Plan(
-                    each,
-                    seed,
-                    runs,
-                    threads > 0 ? threads : Runtime.getRuntime().availableProcessors(),
-                    (long) (coreMinutes * 60e9),
-                    findings,
-                    shrinking,
-                    beyond);
-            Explorer.Report report =
-                    Explorer.explore(plan, soFar -> System.out.println(each.name() + ": " + line(soFar)));
-            good &= report.findings().isEmpty();
-            System.out.println(each.name() + ": all done: " + line(report));
-            report.coverage()
-                    .runs()
-                    .forEach((name, count) -> System.out.printf(
-                            Locale.ROOT,
-                            "  %-28s in %7d runs%s%n",
-                            name,
-                            count,
-                            strikes(report.coverage().strikes().get(name))));
-            report.findings().forEach(finding -> tell(finding, beyond));
-            all.put(each.name(), figures(report, beyond));
+    public Integer call() throws IOException, InterruptedException {
+        requireValidOptions();
+        Map<String, Object> figuresByEngine = new LinkedHashMap<>();
+        boolean passed = true;
+        for (SimEngine chosen : chosenEngines()) {
+            Explorer.Report report = Explorer.explore(plan(chosen), soFar -> say("%s: %s", chosen.name(), line(soFar)));
+            print(chosen, report);
+            passed &= report.findings().isEmpty();
+            figuresByEngine.put(chosen.name(), figures(report));
             if (json != null) {
-                Json.write(json, all); // after each engine, as the next one may take hours
+                Json.write(json, figuresByEngine); // after each engine, as the next one may take hours
             }
         }
-        return ExitStatus.of(good);
+        return ExitStatus.of(passed);
+    }
+
+    private void requireValidOptions() {
+        if (!exceedsTolerance() && !byzantine.equals("f")) {
+            throw new IllegalArgumentException("--byzantine is f or f+1, not \"" + byzantine + "\"");
+        }
+        if (runs < 1 || findings < 1 || !(coreMinutes > 0)) {
+            throw new IllegalArgumentException("--runs, --findings and --core-minutes must be above 0");
+        }
+        if (threads < 0 || shrinking < 0) {
+            throw new IllegalArgumentException("--threads and --shrinking must not be below 0");
+        }
+    }
+
+    /** Whether one validator more is faulty than the engine tolerates. */
+    private boolean exceedsTolerance() {
+        return byzantine.equals("f+1");
+    }
+
+    private List<SimEngine> chosenEngines() {
+        List<SimEngine> named = engine == null ? Engines.all() : List.of(Engines.named(engine));
+        if (!exceedsTolerance()) {
+            return named;
+        }
+        List<SimEngine> accountable =
+                named.stream().filter(SimEngine::namesCulprits).toList();
+        if (accountable.isEmpty()) {
+            throw new IllegalArgumentException("--byzantine f+1 is for an engine that names culprits, not " + engine);
+        }
+        return accountable;
+    }
+
+    private Explorer.Plan plan(SimEngine chosen) {
+        int workers = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
+        long processorNanos = (long) (coreMinutes * TimeUnit.MINUTES.toNanos(1));
+        return new Explorer.Plan(chosen, seed, runs, workers, processorNanos, findings, shrinking, exceedsTolerance());
+    }
+
+    private void print(SimEngine chosen, Explorer.Report report) {
+        say("%s: all done: %s", chosen.name(), line(report));
+        Coverage coverage = report.coverage();
+        coverage.runs()
+                .forEach((part, count) -> say(
+                        "  %-28s in %7d runs%s",
+                        part, count, strikes(coverage.strikes().get(part))));
+        report.findings().forEach(this::printFinding);
     }
 
     private static String strikes(Long strikes) {
         return strikes == null ? "" : ", " + strikes + " times";
     }
 
-    private static void tell(Finding finding, boolean beyond) {
+    private void printFinding(Finding finding) {
         System.out.println("seed " + finding.seed() + " went wrong: " + finding.violation());
-        if (!beyond) {
+        if (!exceedsTolerance()) {
             System.out.println(
                     "  after " + finding.attempts() + " attempts at a smaller one: " + finding.smallerViolation());
         }
-        System.out.println("  again: " + command(finding, beyond));
+        System.out.println("  again: " + replayCommand(finding));
     }
 
-    private static String command(Finding finding, boolean beyond) {
-        if (beyond) {
+    private String replayCommand(Finding finding) {
+        if (exceedsTolerance()) {
             return "sh benchmarks/bench.sh lab explore --byzantine f+1 --runs 1 --engine "
                     + finding.original().shape().engine() + " --seed " + finding.seed();
         }
@@ -169,7 +186,7 @@ final class ExploreCommand implements Callable<Integer> {
                 report.findings().size());
     }
 
-    private static Map<String, Object> figures(Explorer.Report report, boolean beyond) {
+    private Map<String, Object> figures(Explorer.Report report) {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("runs", report.runs());
         figures.put("heights", report.heights());
@@ -177,24 +194,24 @@ final class ExploreCommand implements Callable<Integer> {
         figures.put("simulated_s", report.simulatedNanos() / 1e9);
         figures.put("processor_s", report.processorNanos() / 1e9);
         figures.put("real_s", report.wallNanos() / 1e9);
-        if (beyond) {
+        if (exceedsTolerance()) {
             figures.put("forks", report.forks());
             figures.put("fewest_culprits", report.fewestCulprits());
         }
         figures.put("longest_recovery_s", report.longestRecovery() / 1e9);
         figures.put("coverage_runs", report.coverage().runs());
         figures.put("coverage_strikes", report.coverage().strikes());
-        List<Map<String, Object>> wrong = new ArrayList<>();
-        for (Finding finding : report.findings()) {
-            Map<String, Object> each = new LinkedHashMap<>();
-            each.put("seed", finding.seed());
-            each.put("violation", finding.violation());
-            each.put("minimal_violation", finding.smallerViolation());
-            each.put("minimal_scenario", ScenarioText.of(finding.minimal()));
-            each.put("command", command(finding, beyond));
-            wrong.add(each);
-        }
-        figures.put("findings", wrong);
+        figures.put("findings", report.findings().stream().map(this::describe).toList());
         return figures;
+    }
+
+    private Map<String, Object> describe(Finding finding) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("seed", finding.seed());
+        fields.put("violation", finding.violation());
+        fields.put("minimal_violation", finding.smallerViolation());
+        fields.put("minimal_scenario", ScenarioText.of(finding.minimal()));
+        fields.put("command", replayCommand(finding));
+        return fields;
     }
 }

@@ -1,6 +1,8 @@
 package org.tallystick.benchmarks.lab;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.tallystick.benchmarks.Spans;
@@ -13,68 +15,108 @@ import org.tallystick.testkit.sim.fault.FaultType;
 /**
  * The faults of one measured run.
  *
- * @param twins how many validators have a twin
- * @param villains the ways in which further validators are faulty
- * @param faults what goes wrong when
+ * @param twins the number of validators that have a twin
+ * @param byzantine the behaviour of each further Byzantine validator
+ * @param faults the faults of machines and of the network, with their times
  */
-record FaultPlan(int twins, List<String> villains, List<SimFault> faults) {
-    /** The first start of a ledger may need all validators; faults without a time begin after it. */
-    private static final long USUAL_BEGIN = 1_000_000_000L;
+record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
+    /** The first start of a ledger may need all validators, so a fault without a time begins after it. */
+    private static final long DEFAULT_BEGIN_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long FAULT_SEED_BOUND = 1L << 62;
 
     /**
-     * Reads a list such as {@code loss=0.2,crash=1,slow-disk=50@10s-20s,twins=1,silent=1}. A fault of the whole cluster,
-     * or with a number of its own, stands there once; another one, or a faulty validator, with how many it strikes.
-     * After an at sign comes from when to when; otherwise it lasts from the first second to the end.
+     * Reads a list such as {@code loss=0.2,crash=1,slow-disk=50@10s-20s,twins=1,silent=1}.
      *
-     * @throws IllegalArgumentException if it is anything else
+     * <ul>
+     *   <li>The number is the strength of a fault that has one. Otherwise it counts the machines or validators.
+     *   <li>The times after {@code @} are the beginning and the end. By default a fault lasts from the first second on.
+     *   <li>Faults strike the machines from the last to the first, and each machine once.
+     * </ul>
+     *
+     * @param lasting the length of the run, in nanoseconds
+     * @throws IllegalArgumentException if the list has another form, or strikes more machines than there are
      */
     static FaultPlan parse(String text, SimEngine engine, int validators, long lasting, long seed) {
-        int twins = 0;
-        List<String> villains = new ArrayList<>();
-        List<SimFault> faults = new ArrayList<>();
-        SplittableRandom chance = new SplittableRandom(seed);
-        int victim = validators - 1;
-        for (String each : text.isEmpty() ? new String[0] : text.split(",")) {
-            String[] parts = each.split("@", 2);
-            String name = parts[0].split("=", 2)[0];
-            if (name.equals("twins")) {
-                twins += count(parts[0]);
-            } else if (engine.villains().stream()
-                    .anyMatch(villain -> villain.name().equals(name))) {
-                for (int i = count(parts[0]); i > 0; i--) {
-                    villains.add(name);
-                }
-            } else {
-                FaultType type = FaultCatalogue.type(name);
-                boolean counted = !type.hasValue() && type.reach() != FaultType.Reach.CLUSTER;
-                Fault fault = counted ? type.usualOne() : FaultCatalogue.parse(parts[0]);
-                long begin = parts.length < 2 ? USUAL_BEGIN : Spans.parse(parts[1].split("-", 2)[0]);
-                long end =
-                        parts.length < 2 || !parts[1].contains("-") ? lasting : Spans.parse(parts[1].split("-", 2)[1]);
-                if (end <= begin) {
-                    throw new IllegalArgumentException(each + " ends before it begins");
-                }
-                boolean strikesOne = type.reach() != FaultType.Reach.CLUSTER;
-                for (int i = counted ? count(parts[0]) : 1; i > 0; i--) {
-                    if (strikesOne && victim < 0) {
-                        throw new IllegalArgumentException(
-                                text + " strikes more machines than there are: " + validators);
-                    }
-                    faults.add(
-                            new SimFault(fault, 0, begin, end - begin, Math.max(0, victim), chance.nextLong(1L << 62)));
-                    victim -= strikesOne ? 1 : 0;
-                }
+        Parser parser = new Parser(engine, validators, lasting, seed);
+        if (!text.isEmpty()) {
+            for (String entry : text.split(",")) {
+                parser.add(entry);
             }
         }
-        return new FaultPlan(twins, villains, faults);
+        return new FaultPlan(parser.twins, parser.byzantine, parser.faults);
     }
 
-    private static int count(String text) {
-        int equals = text.indexOf('=');
-        int count = equals < 0 ? 1 : Spans.wholeNumber(text, text.substring(equals + 1));
-        if (count < 1) {
-            throw new IllegalArgumentException(text + " must be at least 1");
+    /** Collects the entries of a list. */
+    private static final class Parser {
+        private final SimEngine engine;
+        private final int validators;
+        private final long lasting;
+        private final SplittableRandom random;
+        private final List<String> byzantine = new ArrayList<>();
+        private final List<SimFault> faults = new ArrayList<>();
+        private int twins;
+        private int nextVictim;
+
+        Parser(SimEngine engine, int validators, long lasting, long seed) {
+            this.engine = engine;
+            this.validators = validators;
+            this.lasting = lasting;
+            this.random = new SplittableRandom(seed);
+            this.nextVictim = validators - 1;
         }
-        return count;
+
+        void add(String entry) {
+            String[] faultAndTimes = entry.split("@", 2);
+            String fault = faultAndTimes[0];
+            String name = fault.split("=", 2)[0];
+            if (name.equals("twins")) {
+                twins += count(fault);
+            } else if (isByzantineBehaviour(name)) {
+                byzantine.addAll(Collections.nCopies(count(fault), name));
+            } else {
+                String[] times = faultAndTimes.length > 1 ? faultAndTimes[1].split("-", 2) : new String[0];
+                long begin = times.length > 0 ? Spans.parse(times[0]) : DEFAULT_BEGIN_NANOS;
+                long end = times.length > 1 ? Spans.parse(times[1]) : lasting;
+                if (end <= begin) {
+                    throw new IllegalArgumentException(entry + " ends before it begins");
+                }
+                addFaults(FaultCatalogue.type(name), fault, begin, end);
+            }
+        }
+
+        private boolean isByzantineBehaviour(String name) {
+            return engine.villains().stream()
+                    .anyMatch(behaviour -> behaviour.name().equals(name));
+        }
+
+        private void addFaults(FaultType type, String text, long begin, long end) {
+            boolean strikesMachine = type.reach() != FaultType.Reach.CLUSTER;
+            boolean numberIsCount = strikesMachine && !type.hasValue();
+            Fault fault = numberIsCount ? type.usualOne() : FaultCatalogue.parse(text);
+            int copies = numberIsCount ? count(text) : 1;
+            for (int copy = 0; copy < copies; copy++) {
+                int machine = strikesMachine ? takeVictim(text) : Math.max(0, nextVictim);
+                faults.add(new SimFault(fault, 0, begin, end - begin, machine, random.nextLong(FAULT_SEED_BOUND)));
+            }
+        }
+
+        private int takeVictim(String fault) {
+            if (nextVictim < 0) {
+                throw new IllegalArgumentException(
+                        "with " + fault + " the faults strike more machines than there are: " + validators);
+            }
+            return nextVictim--;
+        }
+
+        /** The number after the equals sign; 1 without one. */
+        private static int count(String text) {
+            int equals = text.indexOf('=');
+            int count = equals < 0 ? 1 : Spans.wholeNumber(text, text.substring(equals + 1));
+            if (count < 1) {
+                throw new IllegalArgumentException(text + " must be at least 1");
+            }
+            return count;
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.Scenario;
@@ -18,7 +19,10 @@ final class LabMeasurement {
     /** Which percentiles of finality are reported. */
     static final int[] PERCENTILES = {0, 5, 10, 25, 50, 75, 90, 95, 99, 100};
 
-    private static final double MS = 1e6;
+    /** The simulator marks violations of liveness with this word. All others violate safety. */
+    private static final String LIVENESS = "LIVENESS";
+
+    private static final double NANOS_PER_MILLI = 1e6;
     private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
 
     private final Manifest manifest;
@@ -54,17 +58,17 @@ final class LabMeasurement {
 
     /** All figures by their names, in the order in which they are shown. Times are simulated unless they are real. */
     Map<String, Object> figures() {
-        int n = manifest.validators();
-        double delay = DelayBound.meanDelay(scenario.network(), n) / MS;
-        double p50 = meter.finality().quantile(0.5) / MS;
-        double p99 = meter.finality().quantile(0.99) / MS;
+        int validators = manifest.validators();
+        double delay = DelayBound.meanDelay(scenario.network(), validators) / NANOS_PER_MILLI;
+        double p50 = meter.finality().quantile(0.5) / NANOS_PER_MILLI;
+        double p99 = meter.finality().quantile(0.99) / NANOS_PER_MILLI;
         double busy = meter.busyNanos() / 1e9;
         long heights = Math.max(1, meter.heights());
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("manifest", manifest.text());
         all.put("manifest_hash", manifest.hash());
         all.put("engine", manifest.engine());
-        all.put("validators", n);
+        all.put("validators", validators);
         all.put("network", manifest.network());
         all.put("faults", manifest.faults());
         all.put("seed", manifest.seed());
@@ -78,22 +82,22 @@ final class LabMeasurement {
         all.put(
                 "finality_percentiles_ms",
                 IntStream.of(PERCENTILES)
-                        .mapToObj(each -> round(meter.finality().quantile(each / 100.0) / MS))
+                        .mapToObj(percent -> round(meter.finality().quantile(percent / 100.0) / NANOS_PER_MILLI))
                         .toList());
-        all.put("receipt_p50_ms", round(meter.receipts().quantile(0.5) / MS));
-        all.put("receipt_p99_ms", round(meter.receipts().quantile(0.99) / MS));
+        all.put("receipt_p50_ms", round(meter.receipts().quantile(0.5) / NANOS_PER_MILLI));
+        all.put("receipt_p99_ms", round(meter.receipts().quantile(0.99) / NANOS_PER_MILLI));
         all.put("mean_delay_ms", round(delay));
-        int quorum = n - Engines.named(manifest.engine()).maxFaulty(n);
-        double bound = new DelayBound(scenario.network(), n, quorum).median() / MS;
+        int quorum = validators - Engines.named(manifest.engine()).maxFaulty(validators);
+        double bound = new DelayBound(scenario.network(), validators, quorum).median() / NANOS_PER_MILLI;
         all.put("three_delay_bound_ms", round(bound));
         all.put("finality_p50_to_bound", bound == 0 ? 0 : round(p50 / bound));
         all.put("messages_per_commit", round((double) meter.messages() / heights));
         all.put("bytes_per_commit", round((double) meter.bytes() / heights));
         all.put("abandoned_blocks", round(meter.abandoned()));
-        all.put("recovery_ms", round(result.recoveryNanos() / MS));
+        all.put("recovery_ms", round(result.recoveryNanos() / NANOS_PER_MILLI));
         all.put("forks", forks());
-        all.put("safety", verdict(false));
-        all.put("liveness", verdict(true));
+        all.put("safety", verdict(violation -> !violation.contains(LIVENESS)));
+        all.put("liveness", verdict(violation -> violation.contains(LIVENESS)));
         all.put("violations", result.violations());
         all.put("trace_hash", result.trace().toHex());
         all.put("simulated_s", round(result.simulatedNanos() / 1e9));
@@ -111,10 +115,8 @@ final class LabMeasurement {
                 .count();
     }
 
-    private String verdict(boolean liveness) {
-        return result.violations().stream().anyMatch(violation -> violation.contains("LIVENESS") == liveness)
-                ? "violated"
-                : "held";
+    private String verdict(Predicate<String> breaksProperty) {
+        return result.violations().stream().anyMatch(breaksProperty) ? "violated" : "held";
     }
 
     private static double round(double value) {

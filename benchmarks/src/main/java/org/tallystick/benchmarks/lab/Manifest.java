@@ -1,6 +1,7 @@
 package org.tallystick.benchmarks.lab;
 
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
@@ -32,7 +33,14 @@ record Manifest(
         long seed,
         long lasting,
         int viewTimeoutMs) {
-    private static final int SHORTEST_TIMEOUT = 1_000;
+    private static final int MIN_VIEW_TIMEOUT_MS = 1_000;
+    private static final int MAX_BACK_OFF_MS = 10_000;
+
+    /** A view takes three message delays, and its timeout allows twice that. */
+    private static final int DELAYS_PER_TIMEOUT = 6;
+
+    /** The first validators already stand in every region of a network. */
+    private static final int SAMPLED_VALIDATORS = 16;
 
     Manifest {
         if (validators < 1 || validators > 1024) {
@@ -43,7 +51,8 @@ record Manifest(
     /** One line that says everything. */
     String text() {
         return "engine=" + engine + " validators=" + validators + " network=" + network + " faults=" + faults + " load="
-                + load + " seed=" + seed + " lasting=" + lasting / 1_000_000 + "ms view-timeout=" + timeout() + "ms";
+                + load + " seed=" + seed + " lasting=" + TimeUnit.NANOSECONDS.toMillis(lasting) + "ms view-timeout="
+                + timeout() + "ms";
     }
 
     /** SHA-256 of the text, in hexadecimal. */
@@ -55,18 +64,27 @@ record Manifest(
         return ScenarioText.profile(network);
     }
 
-    /** Time for a proposal and votes between the farthest, and as much again. */
+    /** The view timeout in milliseconds. */
     private int timeout() {
         if (viewTimeoutMs > 0) {
             return viewTimeoutMs;
         }
-        long farthest = 0;
-        for (int a = 0; a < Math.min(validators, 16); a++) {
-            for (int b = 0; b < Math.min(validators, 16); b++) {
-                farthest = Math.max(farthest, a == b ? 0 : profile().oneWay(a, b));
+        long suitable = TimeUnit.NANOSECONDS.toMillis(DELAYS_PER_TIMEOUT * longestDelayNanos());
+        return (int) Math.max(MIN_VIEW_TIMEOUT_MS, suitable);
+    }
+
+    private long longestDelayNanos() {
+        SimProfile profile = profile();
+        int sampled = Math.min(validators, SAMPLED_VALIDATORS);
+        long longest = 0;
+        for (int from = 0; from < sampled; from++) {
+            for (int to = 0; to < sampled; to++) {
+                if (from != to) {
+                    longest = Math.max(longest, profile.oneWay(from, to));
+                }
             }
         }
-        return (int) Math.max(SHORTEST_TIMEOUT, 6 * farthest / 1_000_000);
+        return longest;
     }
 
     /** The run in the simulator. */
@@ -74,11 +92,12 @@ record Manifest(
         SimEngine sim = Engines.named(engine);
         FaultPlan plan = FaultPlan.parse(faults, sim, validators, lasting, seed);
         Parameters parameters = Scenario.parameters(
-                        timeout(), Math.max(timeout(), 10_000), Parameters.DEFAULT.maxBlockTransactions())
+                        timeout(), Math.max(timeout(), MAX_BACK_OFF_MS), Parameters.DEFAULT.maxBlockTransactions())
                 .toBuilder()
                 .engineSettings(sim.settings())
                 .build();
-        SimCluster.Shape shape = new SimCluster.Shape(validators, 0, plan.twins(), plan.villains(), parameters, engine);
+        SimCluster.Shape shape =
+                new SimCluster.Shape(validators, 0, plan.twins(), plan.byzantine(), parameters, engine);
         return new Scenario(
                 seed,
                 shape,

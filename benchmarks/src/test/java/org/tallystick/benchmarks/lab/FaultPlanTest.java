@@ -1,0 +1,46 @@
+package org.tallystick.benchmarks.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.tallystick.testkit.sim.ScenarioText;
+
+class FaultPlanTest {
+    private static final int VALIDATORS = 4;
+    private static final long LASTING = Duration.ofSeconds(3).toNanos();
+
+    /** The text of a scenario has the beginning, the length, the machine and the seed of each fault. */
+    @Test
+    void aListAndASeedAlwaysGiveTheSameFaults() {
+        Manifest manifest = new Manifest(
+                "bft", VALIDATORS, "lan", "loss=0.1,slow-disk=20@1s-2s", LoadSpec.parse("clients=32"), 1, LASTING, 0);
+        assertThat(ScenarioText.of(manifest.scenario()))
+                .endsWith("faults=loss=0.1@0+1000000000~2000000000:3#1227844342346046657"
+                        + ";slow-disk=20@0+1000000000~1000000000:3#4533873174211652711");
+    }
+
+    @Test
+    void aCountStandsForThatManyValidatorsOrMachines() {
+        FaultPlan plan = parse("twins=1,silent=2,crash=3");
+        assertThat(plan.twins()).isEqualTo(1);
+        assertThat(plan.byzantine()).containsExactly("silent", "silent");
+        assertThat(plan.faults()).hasSize(3);
+    }
+
+    @Test
+    void impossibleFaultsAreRejectedWithTheReason() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> parse("crash=3,pause=2"))
+                .withMessageContaining("more machines");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> parse("crash@2s-1s"))
+                .withMessageContaining("ends before");
+        assertThatIllegalArgumentException().isThrownBy(() -> parse("crash=0")).withMessageContaining("at least 1");
+    }
+
+    private static FaultPlan parse(String text) {
+        return FaultPlan.parse(text, Engines.named("bft"), VALIDATORS, LASTING, 1);
+    }
+}
