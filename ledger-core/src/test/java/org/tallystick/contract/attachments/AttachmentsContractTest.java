@@ -4,24 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.codec.GenesisCodec;
-import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
-import org.tallystick.contract.Deposit.DepositTerms;
-import org.tallystick.contract.EncodedCall;
-import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyOrdered;
 import org.tallystick.contract.attachments.AttachmentRecords.CallOff;
 import org.tallystick.contract.attachments.AttachmentRecords.CallOffShortened;
@@ -43,7 +29,6 @@ import org.tallystick.contract.attachments.AttachmentRecords.NoCustody;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
-import org.tallystick.contract.attachments.AttachmentRecords.Register;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetHold;
@@ -51,125 +36,19 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreLost;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.TooSoon;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
-import org.tallystick.model.PublicKey;
-import org.tallystick.model.TransactionSignature;
-import org.tallystick.model.Validator;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.MockSigner;
 
-class AttachmentsContractTest {
-    private static final List<String> NAMES = List.of("town", "neighbour", "archive");
-    private static final DataClass BILLS = new DataClass("town", "bills");
-    private static final DataClass NOTES = new DataClass("town", "notes");
-    private static final Duration PERIOD = Duration.ofDays(2);
-    private static final List<RecordContract> CONTRACTS = BuiltInContracts.with(new GovernanceContract());
-    private static final Genesis GENESIS = Genesis.builder("bills", "solo", Instant.EPOCH)
-            .closedNetwork()
-            .contract(AttachmentsContract.ID, 1)
-            .validator(new Validator("town", node("town votes"), new NodeId(node("town"))))
-            .validator(new Validator("archive", node("archive votes"), new NodeId(node("archive"))))
-            .governance(new Governance(
-                    List.of(new Governor("council", AccountCodec.idOf(node("council")), node("recovery"))), 1, 1))
-            .build();
-
-    private final ContractBench bench = new ContractBench(GENESIS, CONTRACTS.toArray(RecordContract[]::new));
-    private final AccountId officer = bench.account("officer");
-    private final AccountId court = bench.account("court");
-    private final AccountId parent = bench.account("parent");
-
-    private static PublicKey node(String name) {
-        return MockSigner.numbered(name.hashCode()).publicKey();
-    }
-
-    private AccountId account(String name) {
-        return bench.account(name);
-    }
-
-    private static StoreMark mark(String store, long generation) {
-        return new StoreMark(Sha256.hash(Bytes.utf8(store)), generation);
-    }
-
-    @BeforeEach
-    void found() throws ContractRevert {
-        decide(new MembersContract.AdmitOrganisation("neighbour"));
-        decide(new MembersContract.AdmitNode("neighbour", new NodeId(node("neighbour"))));
-        decide(new MembersContract.AdmitAccount("town", parent));
-        grant("controller", officer);
-        grant("legal-hold", court);
-        setClass(BILLS, 48);
-        setClass(NOTES, 0);
-        checkIn("town", "town");
-        checkIn("neighbour", "town");
-    }
-
-    private void decide(Call<?> call) throws ContractRevert {
-        RecordContract contract = CONTRACTS.stream()
-                .filter(candidate -> candidate.codec().types().contains(call.getClass()))
-                .findFirst()
-                .orElseThrow();
-        EncodedCall encoded =
-                new EncodedCall(contract.id().name(), contract.codec().encode(call));
-        Proposal proposal = Proposal.of(0, bench.now().plusSeconds(600), List.of(encoded));
-        Hash id = bench.call(account("council"), new GovernanceContract.Propose(proposal));
-        assertThat(bench.events()).contains(new GovernanceContract.Executed(id));
-    }
-
-    private void grant(String role, AccountId to) throws ContractRevert {
-        decide(new MembersContract.AdmitAccount("town", to));
-        decide(new AccessContract.Grant(new AccessContract.Holder(role, to, "town"), AccessContract.Terms.UNLIMITED));
-    }
-
-    private void setClass(DataClass of, int callOffHours) throws ContractRevert {
-        List<PublicKey> nodes =
-                NAMES.stream().map(AttachmentsContractTest::node).toList();
-        decide(new SetClass(of, 365, callOffHours, nodes));
-    }
-
-    private void checkIn(String name, String... holdsFor) throws ContractRevert {
-        bench.call(account(name), new CheckIn(mark(name, 5), false, List.of(holdsFor)));
-    }
-
-    private Hash register(DataClass of) throws ContractRevert {
-        return register(of, "town", "neighbour");
-    }
-
-    private Hash register(DataClass of, String... signers) throws ContractRevert {
-        DepositTerms terms = new DepositTerms("Bill", of, parent, parent, Optional.empty(), bench.now());
-        byte[] message = new Deposit(terms, Hash.ZERO, List.of())
-                .message(GenesisCodec.chainId(GENESIS))
-                .toArray();
-        List<TransactionSignature> custody = Stream.of(signers)
-                .map(name -> new TransactionSignature(
-                        node(name), MockSigner.of(node(name)).sign(message)))
-                .toList();
-        Deposit deposit = new Deposit(terms, Hash.ZERO, custody);
-        bench.call(parent, new Register(deposit, "Bill", of.name()));
-        return deposit.commitment();
-    }
-
+/** Holders, erasure orders and their receipts. */
+class AttachmentsContractTest extends RegisterBench {
     @Test
     void aRemovedNodeIsNoHolderAgainWhenAnotherOrganisationAdmitsItsKey() throws ContractRevert {
-        NodeId stolen = new NodeId(node("neighbour"));
+        NodeId stolen = node("neighbour");
         decide(new MembersContract.RemoveNode("neighbour", stolen));
         decide(new MembersContract.AdmitNode("archive", stolen));
 
         assertThatThrownBy(() -> register(BILLS)).hasMessageContaining("NoCustody");
-    }
-
-    private long erase(Hash... commitments) throws ContractRevert {
-        return bench.call(officer, new Erase(List.of(commitments)));
     }
 
     private ErasureReceipt receipt(long order) throws ContractRevert {
@@ -183,21 +62,6 @@ class AttachmentsContractTest {
                     new Confirm(
                             bench.query(new DutiesOf(account(name))).totals().turns()));
         }
-    }
-
-    private boolean isErased(Hash commitment) throws ContractRevert {
-        return bench.query(new EntryOf(commitment)).orElseThrow().erasure().isPresent();
-    }
-
-    private static void assertReverts(Class<? extends Reason> reason, ThrowingCallable call) {
-        assertThatThrownBy(call)
-                .isInstanceOfSatisfying(
-                        ContractRevert.class,
-                        revert -> assertThat(revert.reason()).containsInstanceOf(reason));
-    }
-
-    private void assertReverts(Class<? extends Reason> reason, AccountId sender, Call<?> call) {
-        assertReverts(reason, () -> bench.call(sender, call));
     }
 
     @Test
@@ -232,7 +96,7 @@ class AttachmentsContractTest {
 
     @Test
     void theCustodyOfARemovedNodeDoesNotCount() throws ContractRevert {
-        decide(new MembersContract.RemoveNode("neighbour", new NodeId(node("neighbour"))));
+        decide(new MembersContract.RemoveNode("neighbour", node("neighbour")));
         assertReverts(NoCustody.class, () -> register(NOTES));
     }
 
@@ -347,9 +211,9 @@ class AttachmentsContractTest {
         setClass(NOTES, 1);
         setClass(new DataClass("town", "new"), 0);
         checkIn("town", "town", "archive");
-        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(node("town"), node("archive"))));
+        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(key("town"), key("archive"))));
         assertThat(revisionsOf("neighbour")).isEqualTo(ofNeighbour);
-        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(node("town"), node("neighbour"))));
+        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(key("town"), key("neighbour"))));
         setClass(NOTES, 1);
         assertThat(revisionsOf("neighbour")).isEqualTo(ofNeighbour + 1);
         assertThat(revisionsOf("archive")).isEqualTo(ofArchive);
@@ -374,7 +238,7 @@ class AttachmentsContractTest {
 
     @Test
     void aTermShorterThanThePeriodErasesNothingWithinIt() throws ContractRevert {
-        bench.call(officer, new SetClass(BILLS, 1, 48, List.of(node("town"), node("neighbour"))));
+        bench.call(officer, new SetClass(BILLS, 1, 48, List.of(key("town"), key("neighbour"))));
         assertThat(bench.events()).containsExactly(new ClassTermShortened(BILLS, 1));
         Hash bill = register(BILLS);
         bench.advance(PERIOD.minusMinutes(1));

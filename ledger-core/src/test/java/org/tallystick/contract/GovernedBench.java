@@ -1,0 +1,119 @@
+package org.tallystick.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.MockSigner;
+
+/**
+ * The base of tests of built-in contracts: a {@link ContractBench} with one governor, whose proposals run at once.
+ * Keys and accounts are derived from names, so a test can name the same one anywhere.
+ */
+public abstract class GovernedBench {
+    private static final String GOVERNOR = "council";
+    private static final Duration PROPOSAL_LIFETIME = Duration.ofMinutes(10);
+
+    protected final ContractBench bench;
+    protected final Genesis genesis;
+    private final List<RecordContract> contracts;
+
+    /** Runs the governance contract and some others on a genesis. */
+    protected GovernedBench(Genesis.Builder founding, RecordContract... others) {
+        this.genesis = founding.build();
+        this.contracts = Stream.concat(Stream.of(others), Stream.of(new GovernanceContract()))
+                .toList();
+        this.bench = new ContractBench(genesis, contracts.toArray(RecordContract[]::new));
+    }
+
+    /** Begins a genesis. A validator's node key has its name, and its voting key that name followed by " votes". */
+    protected static Genesis.Builder founding(String... validators) {
+        Genesis.Builder genesis = Genesis.builder("towns", "solo", Instant.EPOCH);
+        for (String name : validators) {
+            genesis.validator(new Validator(name, key(name + " votes"), node(name)));
+        }
+        Governor governor = new Governor(GOVERNOR, AccountCodec.idOf(key(GOVERNOR)), key("recovery"));
+        return genesis.governance(new Governance(List.of(governor), 1, 1));
+    }
+
+    /** The key with which {@link #account} of the same name signs. */
+    protected static PublicKey key(String name) {
+        return MockSigner.numbered(name.hashCode()).publicKey();
+    }
+
+    protected static NodeId node(String name) {
+        return new NodeId(key(name));
+    }
+
+    protected final AccountId account(String name) {
+        return bench.account(name);
+    }
+
+    /**
+     * Runs calls as a decision of the governors.
+     *
+     * @throws ContractRevert with the reason of the call that reverts
+     */
+    protected final void decide(Call<?>... calls) throws ContractRevert {
+        AccountId governor = account(GOVERNOR);
+        List<EncodedCall> encoded = Stream.of(calls).map(this::encode).toList();
+        Proposal proposal = Proposal.of(0, bench.now().plus(PROPOSAL_LIFETIME), encoded);
+        Hash id = bench.call(governor, new GovernanceContract.Propose(proposal));
+        if (!bench.events().contains(new GovernanceContract.Executed(id))) {
+            // A proposal whose call reverts is only postponed; Execute passes the reason on.
+            bench.call(governor, new GovernanceContract.Execute(governor, id));
+        }
+    }
+
+    private EncodedCall encode(Call<?> call) {
+        RecordContract contract = contracts.stream()
+                .filter(candidate -> candidate.codec().types().contains(call.getClass()))
+                .findFirst()
+                .orElseThrow();
+        return new EncodedCall(contract.id().name(), contract.codec().encode(call));
+    }
+
+    /** The call that grants a role without a limit of time or amount. */
+    protected static Call<?> role(String role, AccountId holder, String scope) {
+        return new AccessContract.Grant(new AccessContract.Holder(role, holder, scope), AccessContract.Terms.UNLIMITED);
+    }
+
+    protected static void assertReverts(Reason expected, ThrowingCallable call) {
+        assertThat(reasonOf(call)).isEqualTo(expected);
+    }
+
+    protected static void assertReverts(Class<? extends Reason> expected, ThrowingCallable call) {
+        assertThat(reasonOf(call)).isInstanceOf(expected);
+    }
+
+    protected final void assertReverts(Reason expected, AccountId sender, Call<?> call) {
+        assertReverts(expected, () -> bench.call(sender, call));
+    }
+
+    protected final void assertReverts(Class<? extends Reason> expected, AccountId sender, Call<?> call) {
+        assertReverts(expected, () -> bench.call(sender, call));
+    }
+
+    private static Reason reasonOf(ThrowingCallable call) {
+        Throwable thrown = catchThrowable(call);
+        assertThat(thrown).isInstanceOf(ContractRevert.class);
+        return ((ContractRevert) thrown).reason().orElseThrow();
+    }
+}

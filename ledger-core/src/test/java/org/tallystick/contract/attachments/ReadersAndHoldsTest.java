@@ -1,0 +1,112 @@
+package org.tallystick.contract.attachments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract.MissingRole;
+import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.contract.attachments.AttachmentRecords.MayNotRead;
+import org.tallystick.contract.attachments.AttachmentRecords.OutOfBounds;
+import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetHold;
+import org.tallystick.contract.attachments.AttachmentRecords.UnderLegalHold;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Who may read an attachment, and what a legal hold changes. */
+class ReadersAndHoldsTest extends RegisterBench {
+    private static final int MAX_GRANTS = 32;
+    private static final int MAX_HOLDS = 8;
+
+    private AllowReading allow(String role, String purpose, Duration time) {
+        return new AllowReading(NOTES, new ReadGrant(role, purpose, bench.now().plus(time)));
+    }
+
+    private Registration read(Hash commitment, AccountId reader, String purpose) throws ContractRevert {
+        return bench.query(new RequireReader(commitment, reader, purpose, bench.now()));
+    }
+
+    @Test
+    void theSubjectReadsForAnyPurposeUntilTheAttachmentIsErased() throws ContractRevert {
+        Hash note = register(NOTES);
+        assertThat(read(note, parent, "curiosity").commitment()).isEqualTo(note);
+
+        long order = erase(note);
+
+        assertReverts(new AlreadyErased(order), () -> read(note, parent, "curiosity"));
+    }
+
+    @Test
+    void aGrantCoversOneRoleAndOnePurposeForATime() throws ContractRevert {
+        Hash note = register(NOTES);
+        assertReverts(new MayNotRead("audit"), () -> read(note, officer, "audit"));
+        assertReverts(MissingRole.class, court, allow(AttachmentsContract.LEGAL_HOLD, "audit", TERM));
+
+        bench.call(officer, allow(AttachmentsContract.CONTROLLER, "audit", Duration.ofDays(1)));
+
+        assertThat(read(note, officer, "audit").commitment()).isEqualTo(note);
+        assertReverts(new MayNotRead("marketing"), () -> read(note, officer, "marketing"));
+        assertReverts(new MayNotRead("audit"), () -> read(note, court, "audit"));
+        bench.advance(Duration.ofDays(1));
+        assertReverts(new MayNotRead("audit"), () -> read(note, officer, "audit"));
+    }
+
+    @Test
+    void aGrantWithATimeInThePastEndsOnlyTheOneOfItsRoleAndPurpose() throws ContractRevert {
+        decide(allow("clerk", "audit", TERM), allow("clerk", "appeal", TERM), allow("judge", "audit", TERM));
+
+        bench.call(officer, allow("clerk", "audit", Duration.ofSeconds(-1)));
+
+        assertThat(bench.query(new RulesOf(NOTES)).grants())
+                .extracting(grant -> grant.role() + " for " + grant.purpose())
+                .containsExactly("clerk for appeal", "judge for audit");
+    }
+
+    @Test
+    void aClassHasALimitedNumberOfGrants() throws ContractRevert {
+        decide(IntStream.range(0, MAX_GRANTS)
+                .mapToObj(number -> allow("role-" + number, "audit", TERM))
+                .toArray(Call<?>[]::new));
+
+        assertReverts(new OutOfBounds(MAX_GRANTS), officer, allow("another", "audit", TERM));
+    }
+
+    @Test
+    void aHoldKeepsAnAttachmentReadableAndUnerasedBeyondItsTerm() throws ContractRevert {
+        Hash note = register(NOTES);
+        assertReverts(MissingRole.class, officer, new SetHold(note, "case 1", true));
+        bench.call(court, new SetHold(note, "case 1", true));
+        bench.advance(TERM);
+
+        bench.call(parent, new Expire("town"));
+        assertThat(read(note, parent, "access").holds()).containsExactly("case 1");
+        assertReverts(new UnderLegalHold(note, "case 1"), () -> erase(note));
+
+        bench.call(court, new SetHold(note, "case 1", false));
+        assertReverts(new MayNotRead("access"), () -> read(note, parent, "access"));
+        bench.call(parent, new Expire("town"));
+        assertThat(isErased(note)).isTrue();
+    }
+
+    @Test
+    void anAttachmentHasALimitedNumberOfHoldsAndEachCaseCountsOnce() throws ContractRevert {
+        Hash note = register(NOTES);
+        for (int number = 0; number < MAX_HOLDS; number++) {
+            bench.call(court, new SetHold(note, "case " + number, true));
+        }
+
+        bench.call(court, new SetHold(note, "case 0", true));
+
+        assertThat(entry(note).holds()).hasSize(MAX_HOLDS).doesNotHaveDuplicates();
+        assertReverts(new OutOfBounds(MAX_HOLDS), court, new SetHold(note, "another case", true));
+    }
+}

@@ -1,0 +1,137 @@
+package org.tallystick.contract.attachments;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.Register;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.testkit.MockSigner;
+
+/**
+ * The base of tests of the register. The town has two classes, bills with a call-off period and notes without. Both
+ * name the nodes of the town, its neighbour and the archive; the archive has not consented.
+ */
+abstract class RegisterBench extends GovernedBench {
+    static final DataClass BILLS = new DataClass("town", "bills");
+    static final DataClass NOTES = new DataClass("town", "notes");
+    static final Duration PERIOD = Duration.ofDays(2);
+    static final Duration TERM = Duration.ofDays(365);
+    static final String KIND = "Bill";
+
+    private static final RecordContract[] CONTRACTS = {
+        new AttachmentsContract(), new AccessContract(), new MembersContract()
+    };
+
+    /** A controller of the town. */
+    final AccountId officer = account("officer");
+
+    /** Has the role for legal holds in the town. */
+    final AccountId court = account("court");
+
+    /** Has no role; the subject and depositor of attachments. */
+    final AccountId parent = account("parent");
+
+    RegisterBench() {
+        super(founding("town", "archive").closedNetwork().contract(AttachmentsContract.ID, 1), CONTRACTS);
+    }
+
+    @BeforeEach
+    void setUpTheTown() throws ContractRevert {
+        decide(
+                new MembersContract.AdmitOrganisation("neighbour"),
+                new MembersContract.AdmitNode("neighbour", node("neighbour")),
+                new MembersContract.AdmitAccount("town", parent),
+                new MembersContract.AdmitAccount("town", officer),
+                new MembersContract.AdmitAccount("town", court),
+                role(AttachmentsContract.CONTROLLER, officer, "town"),
+                role(AttachmentsContract.LEGAL_HOLD, court, "town"),
+                namingAllNodes(BILLS, (int) PERIOD.toHours()),
+                namingAllNodes(NOTES, 0));
+        checkIn("town", "town");
+        checkIn("neighbour", "town");
+    }
+
+    private static SetClass namingAllNodes(DataClass dataClass, int callOffHours) {
+        return new SetClass(
+                dataClass, (int) TERM.toDays(), callOffHours, List.of(key("town"), key("neighbour"), key("archive")));
+    }
+
+    void setClass(DataClass dataClass, int callOffHours) throws ContractRevert {
+        decide(namingAllNodes(dataClass, callOffHours));
+    }
+
+    static StoreMark mark(String store, long generation) {
+        return new StoreMark(Sha256.hash(Bytes.utf8(store)), generation);
+    }
+
+    void checkIn(String node, String... holdsFor) throws ContractRevert {
+        bench.call(account(node), new CheckIn(mark(node, 5), false, List.of(holdsFor)));
+    }
+
+    /** Terms of the parent's attachment that are valid for the next call only, so no two are equal. */
+    DepositTerms terms(DataClass dataClass) {
+        return new DepositTerms(KIND, dataClass, parent, parent, Optional.empty(), bench.now());
+    }
+
+    /** A deposit with the custody of some nodes. */
+    Deposit deposit(DepositTerms terms, String... holders) {
+        byte[] message = new Deposit(terms, Hash.ZERO, List.of())
+                .message(GenesisCodec.chainId(genesis))
+                .toArray();
+        List<TransactionSignature> custody = Stream.of(holders)
+                .map(name -> new TransactionSignature(
+                        key(name), MockSigner.of(key(name)).sign(message)))
+                .toList();
+        return new Deposit(terms, Hash.ZERO, custody);
+    }
+
+    /** Registers a deposit as its terms say, and returns its commitment. */
+    Hash register(Deposit deposit) throws ContractRevert {
+        DepositTerms terms = deposit.terms();
+        bench.call(
+                terms.depositor(),
+                new Register(deposit, terms.kind(), terms.dataClass().name()));
+        return deposit.commitment();
+    }
+
+    Hash register(DataClass dataClass) throws ContractRevert {
+        return register(dataClass, "town", "neighbour");
+    }
+
+    Hash register(DataClass dataClass, String... holders) throws ContractRevert {
+        return register(deposit(terms(dataClass), holders));
+    }
+
+    long erase(Hash... commitments) throws ContractRevert {
+        return bench.call(officer, new Erase(List.of(commitments)));
+    }
+
+    Registration entry(Hash commitment) throws ContractRevert {
+        return bench.query(new EntryOf(commitment)).orElseThrow();
+    }
+
+    boolean isErased(Hash commitment) throws ContractRevert {
+        return entry(commitment).erasure().isPresent();
+    }
+}

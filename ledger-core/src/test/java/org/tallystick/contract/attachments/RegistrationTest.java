@@ -1,0 +1,191 @@
+package org.tallystick.contract.attachments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.access.AccessContract.MissingRole;
+import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
+import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
+import org.tallystick.contract.attachments.AttachmentRecords.CannotReplace;
+import org.tallystick.contract.attachments.AttachmentRecords.EntriesAbout;
+import org.tallystick.contract.attachments.AttachmentRecords.EntriesFrom;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrdered;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import org.tallystick.contract.attachments.AttachmentRecords.LogRoot;
+import org.tallystick.contract.attachments.AttachmentRecords.LogRootOf;
+import org.tallystick.contract.attachments.AttachmentRecords.NoCustody;
+import org.tallystick.contract.attachments.AttachmentRecords.OutOfBounds;
+import org.tallystick.contract.attachments.AttachmentRecords.Register;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentRecords.TermShortened;
+import org.tallystick.contract.attachments.AttachmentRecords.UnknownAttachment;
+import org.tallystick.contract.attachments.AttachmentRecords.UnknownClass;
+import org.tallystick.contract.attachments.AttachmentRecords.WrongDeposit;
+import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+
+/** How classes are set, and how attachments enter the register and are rectified. */
+class RegistrationTest extends RegisterBench {
+    private Deposit heldDeposit(DepositTerms terms) {
+        return deposit(terms, "town", "neighbour");
+    }
+
+    private Hash rectify(Hash old, String kind, DataClass dataClass, AccountId subject, AccountId depositor)
+            throws ContractRevert {
+        return register(
+                heldDeposit(new DepositTerms(kind, dataClass, subject, depositor, Optional.of(old), bench.now())));
+    }
+
+    @Test
+    void aClassNeedsAControllerAndTwoMemberNodesOfWhichOneIsItsOwn() {
+        assertReverts(MissingRole.class, parent, new SetClass(NOTES, 1, 0, List.of(key("town"), key("archive"))));
+        for (List<String> nodes :
+                List.of(List.of("town", "town"), List.of("neighbour", "archive"), List.of("town", "stranger"))) {
+            List<PublicKey> keys = nodes.stream().map(GovernedBench::key).toList();
+            assertReverts(new NoCustody(), officer, new SetClass(NOTES, 1, 0, keys));
+        }
+    }
+
+    @Test
+    void aDepositCountsOnlyForItsDepositorRecordAndClassAndInTime() {
+        Instant end = bench.now().plus(AttachmentsContract.DEPOSIT_TIME);
+        Deposit deposit = heldDeposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end));
+
+        assertReverts(new WrongDeposit(), officer, new Register(deposit, KIND, NOTES.name()));
+        assertReverts(new WrongDeposit(), parent, new Register(deposit, "Letter", NOTES.name()));
+        assertReverts(new WrongDeposit(), parent, new Register(deposit, KIND, BILLS.name()));
+        bench.advance(AttachmentsContract.DEPOSIT_TIME);
+        assertReverts(new WrongDeposit(), () -> register(deposit));
+
+        DataClass unknown = new DataClass("town", "letters");
+        assertReverts(new UnknownClass(unknown), () -> register(unknown));
+    }
+
+    @Test
+    void custodyThatWasSignedForOtherTermsDoesNotCount() {
+        Deposit forged =
+                new Deposit(terms(NOTES), Hash.ZERO, heldDeposit(terms(BILLS)).custody());
+
+        assertReverts(new NoCustody(), () -> register(forged));
+    }
+
+    @Test
+    void aRegisteredAttachmentCanBeNamedAgainUntilItIsErased() throws ContractRevert {
+        Instant registeredAt = bench.now();
+        Deposit deposit = heldDeposit(terms(NOTES));
+        Hash note = register(deposit);
+
+        register(deposit);
+        assertThat(bench.query(new EntriesFrom(0)))
+                .singleElement()
+                .returns(registeredAt, Registration::since)
+                .returns(registeredAt.plus(TERM), Registration::until);
+
+        long order = erase(note);
+        assertReverts(new AlreadyErased(order), () -> register(deposit));
+    }
+
+    @Test
+    void entriesAreListedByNumberAndBySubject() throws ContractRevert {
+        Hash first = register(NOTES);
+        Hash aboutOfficer =
+                register(heldDeposit(new DepositTerms(KIND, NOTES, officer, parent, Optional.empty(), bench.now())));
+        Hash third = register(BILLS);
+        List<Hash> aboutParent = Stream.of(first, third).sorted().toList();
+
+        assertThat(bench.query(new EntriesFrom(1)))
+                .extracting(Registration::commitment)
+                .containsExactly(aboutOfficer, third);
+        assertThat(bench.query(new EntriesAbout(parent, Optional.empty())))
+                .extracting(Registration::commitment)
+                .isEqualTo(aboutParent);
+        assertThat(bench.query(new EntriesAbout(parent, Optional.of(aboutParent.get(0)))))
+                .extracting(Registration::commitment)
+                .containsExactly(aboutParent.get(1));
+    }
+
+    @Test
+    void aRectificationKeepsRecordClassAndSubjectAndHappensOnce() throws ContractRevert {
+        Hash old = register(NOTES);
+        assertReverts(new CannotReplace(), () -> rectify(old, "Letter", NOTES, parent, parent));
+        assertReverts(new CannotReplace(), () -> rectify(old, KIND, BILLS, parent, parent));
+        assertReverts(new CannotReplace(), () -> rectify(old, KIND, NOTES, officer, parent));
+
+        Hash newer = rectify(old, KIND, NOTES, parent, parent);
+
+        assertThat(entry(old).replacedBy()).contains(newer);
+        assertReverts(new CannotReplace(), () -> rectify(old, KIND, NOTES, parent, parent));
+    }
+
+    @Test
+    void onlyAControllerRectifiesWhatAnotherAccountHasDeposited() throws ContractRevert {
+        Hash old = register(NOTES);
+
+        assertReverts(MissingRole.class, () -> rectify(old, KIND, NOTES, parent, court));
+        Hash newer = rectify(old, KIND, NOTES, parent, officer);
+
+        assertThat(entry(old).replacedBy()).contains(newer);
+    }
+
+    @Test
+    void aControllerMovesATermAndOnlyAShorterOneIsAnnounced() throws ContractRevert {
+        Hash bill = register(BILLS);
+        Instant later = entry(bill).until().plus(TERM);
+        assertReverts(MissingRole.class, parent, new KeepUntil(bill, later));
+
+        bench.call(officer, new KeepUntil(bill, later));
+        assertThat(bench.events()).isEmpty();
+        assertThat(entry(bill).until()).isEqualTo(later);
+
+        Instant endOfPeriod = bench.now().plus(PERIOD);
+        bench.call(officer, new KeepUntil(bill, endOfPeriod));
+        assertThat(bench.events()).containsExactly(new TermShortened(bill, endOfPeriod));
+    }
+
+    @Test
+    void withoutACallOffPeriodATermCanEndAtOnce() throws ContractRevert {
+        Hash note = register(NOTES);
+
+        bench.call(officer, new KeepUntil(note, Instant.EPOCH));
+        bench.call(parent, new Expire("town"));
+
+        assertThat(bench.events()).containsExactly(new ErasureOrdered(1, ErasureCause.RETENTION, 1));
+    }
+
+    @Test
+    void anOrderNamesAtLeastOneAttachmentAndOnlyKnownOnes() {
+        assertReverts(new OutOfBounds(AttachmentRecords.MAX_BATCH), () -> erase());
+        assertReverts(new UnknownAttachment(Hash.ZERO), () -> erase(Hash.ZERO));
+    }
+
+    @Test
+    void aHolderAnchorsTheLogOfAPastDayOnce() throws ContractRevert {
+        AccountId holder = account("town");
+        long today = AttachmentsContract.dayOf(bench.now());
+        LogRoot root = new LogRoot(3, Sha256.hash(Bytes.utf8("three readings")));
+        assertReverts(new WrongWord(), officer, new AnchorLog(today - 1, root));
+        assertReverts(new WrongWord(), holder, new AnchorLog(today, root));
+        assertReverts(new WrongWord(), holder, new AnchorLog(-1, root));
+
+        bench.call(holder, new AnchorLog(today - 1, root));
+
+        assertReverts(new WrongWord(), holder, new AnchorLog(today - 1, new LogRoot(0, Hash.ZERO)));
+        assertThat(bench.query(new LogRootOf(holder, today - 1))).contains(root);
+    }
+}

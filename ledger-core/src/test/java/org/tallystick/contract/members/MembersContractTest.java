@@ -1,0 +1,192 @@
+package org.tallystick.contract.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.MissingRole;
+import org.tallystick.contract.members.MembersContract.AccountChanged;
+import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.contract.members.MembersContract.AdmitNode;
+import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
+import org.tallystick.contract.members.MembersContract.AllMembers;
+import org.tallystick.contract.members.MembersContract.DirectoryFull;
+import org.tallystick.contract.members.MembersContract.NodeChanged;
+import org.tallystick.contract.members.MembersContract.NodeOfValidator;
+import org.tallystick.contract.members.MembersContract.NotAMember;
+import org.tallystick.contract.members.MembersContract.OrganisationChanged;
+import org.tallystick.contract.members.MembersContract.OrganisationOf;
+import org.tallystick.contract.members.MembersContract.OtherOrganisation;
+import org.tallystick.contract.members.MembersContract.QuorumLost;
+import org.tallystick.contract.members.MembersContract.RemoveAccount;
+import org.tallystick.contract.members.MembersContract.RemoveNode;
+import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
+import org.tallystick.contract.members.MembersContract.UnknownOrganisation;
+import org.tallystick.contract.members.QuotaRecords.AllQuotas;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.QuotaNeedsGovernors;
+import org.tallystick.contract.members.QuotaRecords.QuotaOf;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
+import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
+import org.tallystick.contract.members.QuotaRecords.SetQuota;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.NodeId;
+
+/** Admission and quotas. {@link RemovalTest} has what is left to an account after its removal. */
+class MembersContractTest extends GovernedBench {
+    private static final RecordContract[] CONTRACTS = {new MembersContract(), new AccessContract()};
+    private static final int MAX_NODES_EACH = 32;
+    private static final Quota SMALL = new Quota(1_000_000, 1_000_000);
+    private static final Quota LARGE = new Quota(9_000_000, 9_000_000);
+
+    /** A gatekeeper of Delft only. */
+    private final AccountId clerk = account("clerk");
+
+    /** A gatekeeper everywhere. */
+    private final AccountId registrar = account("registrar");
+
+    private final AccountId newcomer = account("newcomer");
+
+    MembersContractTest() {
+        super(founding("assen", "breda", "cuijk", "ede").closedNetwork().node(node("observer")), CONTRACTS);
+    }
+
+    @BeforeEach
+    void admitDelftAndTheGatekeepers() throws ContractRevert {
+        decide(
+                new AdmitOrganisation("delft"),
+                new AdmitAccount("delft", clerk),
+                new AdmitAccount("assen", registrar),
+                role(MembersContract.GATEKEEPER, clerk, "delft"),
+                role(MembersContract.GATEKEEPER, registrar, AccessContract.EVERYWHERE));
+    }
+
+    private List<NodeId> nodesOf(String organisation) throws ContractRevert {
+        return bench.query(new AllMembers()).find(organisation).orElseThrow().nodes();
+    }
+
+    private List<Quota> quotasOf(AccountId account) throws ContractRevert {
+        return bench.query(new QuotaOf(account)).stream().map(QuotaUse::quota).toList();
+    }
+
+    @Test
+    void aValidatorOfTheGenesisIsAnOrganisationAndOtherNodesAndGovernorsShareOneWithoutAName() throws ContractRevert {
+        assertThat(nodesOf("assen")).containsExactly(node("assen"));
+        assertThat(nodesOf("")).containsExactly(node("observer"));
+        assertThat(bench.query(new OrganisationOf(account("council")))).contains("");
+    }
+
+    @Test
+    void aGatekeeperAdmitsAndRemovesTheNodesAndAccountsOfItsOrganisation() throws ContractRevert {
+        bench.call(clerk, new AdmitNode("delft", node("delft")));
+        assertThat(bench.events()).containsExactly(new NodeChanged("delft", node("delft"), true));
+        bench.call(clerk, new AdmitAccount("delft", newcomer));
+        assertThat(bench.events()).containsExactly(new AccountChanged("delft", newcomer, true));
+        assertThat(nodesOf("delft")).containsExactly(node("delft"));
+        assertThat(bench.query(new OrganisationOf(newcomer))).contains("delft");
+
+        bench.call(clerk, new RemoveNode("delft", node("delft")));
+        bench.call(clerk, new RemoveAccount("delft", newcomer));
+
+        assertThat(nodesOf("delft")).isEmpty();
+        assertThat(bench.query(new OrganisationOf(newcomer))).isEmpty();
+    }
+
+    @Test
+    void onlyAGatekeeperEverywhereActsBeyondItsOrganisation() throws ContractRevert {
+        assertReverts(MissingRole.class, clerk, new AdmitOrganisation("gouda"));
+        assertReverts(MissingRole.class, clerk, new RemoveOrganisation("delft"));
+        assertReverts(MissingRole.class, clerk, new AdmitAccount("assen", newcomer));
+        assertReverts(new UnknownOrganisation("gouda"), registrar, new AdmitAccount("gouda", newcomer));
+
+        bench.call(registrar, new AdmitOrganisation("gouda"));
+        assertThat(bench.events()).containsExactly(new OrganisationChanged("gouda", true));
+        bench.call(registrar, new RemoveOrganisation("gouda"));
+        assertThat(bench.events()).containsExactly(new OrganisationChanged("gouda", false));
+    }
+
+    @Test
+    void admittingAMemberAgainKeepsItsAccounts() throws ContractRevert {
+        Directory before = bench.query(new AllMembers());
+
+        bench.call(registrar, new AdmitOrganisation("delft"));
+
+        assertThat(bench.query(new AllMembers())).isEqualTo(before);
+        assertThat(bench.query(new OrganisationOf(clerk))).contains("delft");
+    }
+
+    @Test
+    void onlyTheGovernorsMayRemoveWhatIsNotAdmitted() throws ContractRevert {
+        assertReverts(new NotAMember(), clerk, new RemoveAccount("delft", newcomer));
+        assertReverts(new NotAMember(), clerk, new RemoveNode("delft", node("delft")));
+
+        decide(new RemoveAccount("delft", newcomer), new RemoveNode("delft", node("delft")));
+
+        assertThat(bench.events()).contains(new AccountChanged("delft", newcomer, false));
+    }
+
+    @Test
+    void onlyTheGovernorsRemoveTheNodeOfAValidatorAndNeverAQuorum() throws ContractRevert {
+        assertReverts(new NodeOfValidator("ede"), registrar, new RemoveNode("ede", node("ede")));
+
+        decide(new RemoveNode("ede", node("ede")));
+
+        assertThat(nodesOf("ede")).isEmpty();
+        assertReverts(new QuorumLost(2, 3), () -> decide(new RemoveNode("cuijk", node("cuijk"))));
+    }
+
+    @Test
+    void anOrganisationHasALimitedNumberOfNodes() throws ContractRevert {
+        decide(IntStream.range(0, MAX_NODES_EACH)
+                .mapToObj(number -> new AdmitNode("delft", node("delft " + number)))
+                .toArray(Call<?>[]::new));
+
+        assertReverts(new DirectoryFull(), clerk, new AdmitNode("delft", node("one too many")));
+    }
+
+    @Test
+    void anOrganisationHasItsOwnQuotaOrElseTheDefaultAndOnlyTheGovernorsSetEither() throws ContractRevert {
+        assertThat(quotasOf(clerk)).containsExactly(Quota.DEFAULT);
+        assertReverts(new QuotaNeedsGovernors(), registrar, new SetDefaultQuota(LARGE));
+        assertReverts(new QuotaNeedsGovernors(), clerk, new SetQuota("delft", Optional.of(LARGE)));
+
+        decide(new SetDefaultQuota(SMALL), new SetQuota("delft", Optional.of(LARGE)));
+        assertThat(bench.query(new AllQuotas()))
+                .extracting(QuotaUse::organisation, QuotaUse::quota)
+                .contains(tuple("delft", LARGE), tuple("assen", SMALL));
+
+        decide(new SetQuota("delft", Optional.empty()));
+        assertThat(quotasOf(clerk)).containsExactly(SMALL);
+    }
+
+    @Test
+    void theLimitOfOneAccountGoesBeforeThatOfEachAccount() throws ContractRevert {
+        bench.call(clerk, new AdmitAccount("delft", newcomer));
+
+        bench.call(clerk, new SetAccountQuota("delft", Optional.empty(), Optional.of(SMALL)));
+        bench.call(clerk, new SetAccountQuota("delft", Optional.of(newcomer), Optional.of(LARGE)));
+
+        assertThat(quotasOf(clerk)).containsExactly(Quota.DEFAULT, SMALL);
+        assertThat(quotasOf(newcomer)).containsExactly(Quota.DEFAULT, LARGE);
+    }
+
+    @Test
+    void aGatekeeperLimitsOnlyTheAccountsOfItsOrganisation() throws ContractRevert {
+        Optional<Quota> limit = Optional.of(SMALL);
+
+        assertReverts(
+                new OtherOrganisation("assen"), clerk, new SetAccountQuota("delft", Optional.of(registrar), limit));
+        assertReverts(new NotAMember(), clerk, new SetAccountQuota("delft", Optional.of(newcomer), limit));
+        assertThat(quotasOf(newcomer)).isEmpty();
+    }
+}
