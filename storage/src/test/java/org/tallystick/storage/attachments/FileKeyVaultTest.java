@@ -1,0 +1,53 @@
+package org.tallystick.storage.attachments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.testkit.store.AbstractKeyVaultContractTest;
+
+class FileKeyVaultTest extends AbstractKeyVaultContractTest {
+    private static final String ROOT_TEXT = "a root key of thirty-two letters";
+    private static final byte[] ROOT = ROOT_TEXT.getBytes(StandardCharsets.ISO_8859_1);
+
+    @TempDir
+    Path home;
+
+    private Path file() {
+        return home.resolve("secrets").resolve("vault");
+    }
+
+    @Override
+    protected KeyVault newVault() {
+        return FileKeyVault.at(file(), "passphrase".toCharArray());
+    }
+
+    @Test
+    void another_passphrase_neither_reads_nor_replaces_the_key() throws IOException {
+        newVault().replace(ROOT);
+        String stored = Files.readString(file(), StandardCharsets.ISO_8859_1);
+        KeyVault stranger = FileKeyVault.at(file(), "guess".toCharArray());
+
+        assertThatThrownBy(() -> stranger.replace(new byte[ROOT.length])).hasMessageContaining("wrong passphrase");
+
+        assertThat(stored).doesNotContain(ROOT_TEXT).isEqualTo(Files.readString(file(), StandardCharsets.ISO_8859_1));
+    }
+
+    @Test
+    void a_file_that_is_cut_short_is_damaged_and_only_a_missing_one_is_empty() throws IOException {
+        KeyVault vault = newVault();
+        vault.replace(ROOT);
+
+        Files.write(file(), new byte[0]);
+        assertThatThrownBy(vault::root).isInstanceOf(IOException.class).hasMessageContaining("damaged");
+
+        Files.delete(file());
+        assertThat(vault.root()).isEmpty();
+    }
+}
