@@ -28,7 +28,7 @@ import org.tallystick.schema.ValueJson;
  * time has two columns, since a timestamp cannot hold every time: a timestamp for the host, and milliseconds for filters.
  *
  * @param path such as {@code key.holder.role}
- * @param type neither a record nor optional
+ * @param type neither a record nor optional; the column of a variant holds the name of its record
  * @param inMillis whether it is the exact column of a time
  */
 record SqlColumn(String path, FieldType type, boolean inMillis) {
@@ -37,7 +37,6 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
     static final SqlColumn TRANSACTION = new SqlColumn("transaction", FieldType.Basic.HASH);
     static final SqlColumn SENDER = new SqlColumn("sender", FieldType.Basic.ACCOUNT);
 
-    private static final FieldType RECORD_NAME = new FieldType.Text(RecordType.MAX_NAME);
     private static final int MAX_PATH_IN_ID = 600; // an id is part of a primary key, which PostgreSQL limits
 
     SqlColumn(String path, FieldType type) {
@@ -52,7 +51,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
             return record.fields().stream().flatMap(field -> of(path + "." + field.name(), field.type()));
         } else if (type instanceof FieldType.Variant variant) {
             return Stream.concat(
-                    Stream.of(new SqlColumn(path + "." + ValueJson.TYPE, RECORD_NAME)),
+                    Stream.of(recordName(path, variant)),
                     variant.options().stream().flatMap(option -> of(path, option)));
         } else if (type == FieldType.Basic.INSTANT) {
             return Stream.of(new SqlColumn(path, type), new SqlColumn(path, type, true));
@@ -60,13 +59,17 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return type == FieldType.Basic.NOTHING ? Stream.empty() : Stream.of(new SqlColumn(path, type));
     }
 
+    private static SqlColumn recordName(String path, FieldType.Variant variant) {
+        return new SqlColumn(path + "." + ValueJson.TYPE, variant);
+    }
+
     /** Puts the parts of one value into a row, under the ids of their columns. */
     static void flatten(String path, FieldType type, Object value, Map<String, Object> row) {
         if (type instanceof FieldType.Maybe maybe) {
             ((Optional<?>) value).ifPresent(present -> flatten(path, maybe.of(), present, row));
         } else if (value instanceof RecordValue record) {
-            if (type instanceof FieldType.Variant) {
-                flatten(path + "." + ValueJson.TYPE, RECORD_NAME, record.type().name(), row);
+            if (type instanceof FieldType.Variant variant) {
+                recordName(path, variant).put(record.type().name(), row);
             }
             for (int i = 0; i < record.values().size(); i++) {
                 RecordType.Field field = record.type().fields().get(i);
@@ -106,7 +109,10 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
      */
     Object parse(String text) {
         requireStorable(text);
-        if (type instanceof FieldType.Sequence) {
+        if (type instanceof FieldType.Variant variant) {
+            requireOneOf(variant.options().stream().map(RecordType::name).toList(), text);
+            return text;
+        } else if (type instanceof FieldType.Sequence) {
             try {
                 Object list = JsonValueReader.read(type, JsonText.parse(text));
                 requireKnownConstants(type, list);
@@ -120,10 +126,16 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return inMillis ? millis((Instant) value) : jdbc(value);
     }
 
-    /** A misspelt constant of an enum would match no row, or every row, and look like an answer. */
+    /** A misspelt name would match no row, or every row, and look like an answer. */
+    private static void requireOneOf(List<String> names, String name) {
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException("expected one of " + names);
+        }
+    }
+
     private static void requireKnownConstants(FieldType type, Object value) {
-        if (type instanceof FieldType.Choice choice && !choice.values().contains(value)) {
-            throw new IllegalArgumentException("expected one of " + choice.values());
+        if (type instanceof FieldType.Choice choice) {
+            requireOneOf(choice.values(), (String) value);
         } else if (type instanceof FieldType.Maybe maybe) {
             ((Optional<?>) value).ifPresent(present -> requireKnownConstants(maybe.of(), present));
         } else if (type instanceof FieldType.Sequence list) {
@@ -194,6 +206,11 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
     /** Whether it holds text that a collation could order in its own way. */
     boolean isText() {
         return sqlType().equals("varchar");
+    }
+
+    /** The most bytes of a value, as the ledger encodes it. */
+    long maxSize() {
+        return type instanceof FieldType.Variant ? RecordType.MAX_NAME : type.maxSize();
     }
 
     /** Whether filters and orders use it; they do not use a timestamp that may be rounded. */

@@ -55,7 +55,7 @@ final class SqlSelect {
     private SqlColumn orderedField(String path) {
         List<SqlColumn> fields = table.fieldsAt(path);
         for (SqlColumn field : fields) {
-            if (field.type().maxSize() > MAX_ORDERED_BYTES || field.type() instanceof FieldType.Sequence) {
+            if (field.maxSize() > MAX_ORDERED_BYTES || field.type() instanceof FieldType.Sequence) {
                 throw new IllegalArgumentException(
                         "rows are ordered only by fields of at most " + MAX_ORDERED_BYTES + " bytes that are no lists");
             } else if (table.columnOf(field).isEmpty()) {
