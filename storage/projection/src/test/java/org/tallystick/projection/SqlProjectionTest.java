@@ -1,0 +1,84 @@
+package org.tallystick.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.Projection;
+import org.tallystick.api.Projection.Selection;
+import org.tallystick.model.ContractId;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/** Arguments and life cycle; {@link ProjectionContract} has what is written. */
+@Timeout(240)
+class SqlProjectionTest {
+    @TempDir
+    Path directory;
+
+    private DataSource source;
+    private SqlProjection lists;
+
+    @BeforeEach
+    void createProjection(TestInfo test) {
+        source = InMemoryH2.of(test);
+        lists = SqlProjection.into(source);
+    }
+
+    private static Selection all(String name) {
+        return new Selection(new ContractId("grants"), name, List.of(), Optional.empty(), false, Optional.empty(), 1);
+    }
+
+    @Test
+    void noNameCanCarrySqlOrSettingsOfH2() {
+        assertThatIllegalArgumentException().isThrownBy(() -> lists.prefix("a; drop table b"));
+        assertThatIllegalArgumentException().isThrownBy(() -> lists.erasing("children", "bill or true"));
+        assertThatIllegalArgumentException().isThrownBy(() -> SqlProjection.embedded(directory.resolve("a;INIT=b")));
+    }
+
+    @Test
+    void beforeItsStartAProjectionVouchesForNothingButNamesItsPlaces() {
+        try (SqlProjection erasing = lists.erasing("children", "bill")) {
+            assertThat(erasing.erased())
+                    .isEqualTo(new Projection.Erased(-1, Set.of("the table children (column bill)")));
+            assertThatIllegalStateException().isThrownBy(erasing::lag);
+            assertThatThrownBy(() -> erasing.list(all("given"))).isInstanceOf(LedgerBusyException.class);
+        }
+    }
+
+    @Test
+    void aProjectionServesOneNodeItsOwnTablesAndNothingAfterItIsClosed() throws SQLException {
+        try (Connection keepsTheDatabaseOpen = source.getConnection();
+                Ledger ledger = Town.node(directory)
+                        .storage(new InMemoryStorage())
+                        .service(lists)
+                        .open()) {
+            Town.call(ledger, Town.grant(1, 1, ""));
+            ProjectionContract.inStep(ledger);
+
+            assertThat(lists.list(all("given")).rows()).hasSize(1);
+            assertThat(lists.list(all("Given")).block()).isEqualTo(ledger.head().hash());
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> lists.list(all("taken")))
+                    .withMessage("grants has no table or event taken");
+            assertThatIllegalStateException().isThrownBy(() -> lists.start(ledger));
+
+            lists.close();
+            assertThatThrownBy(() -> lists.list(all("given"))).isInstanceOf(LedgerBusyException.class);
+        }
+    }
+}
