@@ -37,6 +37,14 @@ public record Directory(long admissions, List<Organisation> organisations) {
         return organisations.stream().filter(one -> one.name().equals(name)).findFirst();
     }
 
+    /** The name of a node's organisation; empty when the node is not admitted. */
+    public Optional<String> organisationOf(NodeId node) {
+        return organisations.stream()
+                .filter(member -> member.nodes().contains(node))
+                .map(Organisation::name)
+                .findFirst();
+    }
+
     Directory admit(String name) {
         return find(name).isPresent()
                 ? this

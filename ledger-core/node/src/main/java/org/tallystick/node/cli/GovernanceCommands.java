@@ -23,7 +23,6 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
@@ -31,6 +30,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SafeText;
+import org.tallystick.model.Validator;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.schema.ContractSchema;
@@ -62,6 +62,9 @@ final class GovernanceCommands {
                 "  epoch                              a new epoch, so a restored node votes"
             })
     static final class ProposeCalls implements Remote {
+        private static final String ADMIT_ON_PURPOSE = "move it on purpose with propose call members";
+        private static final String SEAT_ON_PURPOSE = "give it a seat of this name with propose call governance";
+
         @CommandLine.Mixin
         private RunningNode.Signing signing;
 
@@ -114,17 +117,17 @@ final class GovernanceCommands {
                                                     + " when this node started; add it, and restart")),
                                     0));
                 case "admit 1" -> admission(ledger, card());
-                case "add 1" -> List.of(new Change.AddValidator(card().validator()));
+                case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(), ledger)));
                 case "replace 2" ->
                     List.of(new Change.ReplaceValidator(
-                            node.validator(words.get(1)).key(), card().validator()));
+                            node.validator(words.get(1)).key(), validatorOf(card(), ledger)));
                 case "remove 1" ->
                     List.of(new Change.RemoveValidator(
                             node.validator(words.get(1)).key()));
-                case "add-governor 1" -> List.of(new Change.AddGovernor(card().governor()));
+                case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(), ledger)));
                 case "replace-governor 2" ->
                     List.of(new Change.ReplaceGovernor(
-                            node.governor(words.get(1)).account(), card().governor()));
+                            node.governor(words.get(1)).account(), governorOf(card(), ledger)));
                 case "remove-governor 1" ->
                     List.of(new Change.RemoveGovernor(
                             node.governor(words.get(1)).account()));
@@ -141,30 +144,50 @@ final class GovernanceCommands {
             String name = card.validator().name();
             NodeId node = card.validator().node();
             AccountId account = card.governor().account();
-            if (ledger.genesis().lists(MembersContract.ID)) {
-                Directory members =
-                        ledger.query(new MembersContract.AllMembers()).join();
-                Optional<String> ownerOfNode = members.organisations().stream()
-                        .filter(member -> member.nodes().contains(node))
-                        .map(Directory.Organisation::name)
-                        .findFirst();
-                requireNoOtherOwner("node", ownerOfNode, name);
-                requireNoOtherOwner(
-                        "account",
-                        ledger.query(new MembersContract.OrganisationOf(account))
-                                .join(),
-                        name);
-            }
+            requireNoOtherOwner("node", ownerOf(node, ledger), name, ADMIT_ON_PURPOSE);
+            requireNoOtherOwner("account", ownerOf(account, ledger), name, ADMIT_ON_PURPOSE);
             return List.of(
                     new MembersContract.AdmitOrganisation(name),
                     new MembersContract.AdmitNode(name, node),
                     new MembersContract.AdmitAccount(name, account));
         }
 
-        private static void requireNoOtherOwner(String what, Optional<String> owner, String name) {
+        /** The governors see the card's name, so a member must not get a further seat under another one. */
+        private static Validator validatorOf(MemberCard card, Ledger ledger) {
+            Validator validator = card.validator();
+            requireNoOtherOwner("node", named(ownerOf(validator.node(), ledger)), validator.name(), SEAT_ON_PURPOSE);
+            return validator;
+        }
+
+        /** As {@link #validatorOf}, for the seat of a governor. */
+        private static Governor governorOf(MemberCard card, Ledger ledger) {
+            Governor governor = card.governor();
+            requireNoOtherOwner(
+                    "account", named(ownerOf(governor.account(), ledger)), governor.name(), SEAT_ON_PURPOSE);
+            return governor;
+        }
+
+        /** Observers and further governors of the genesis share an organisation without a name, which no seat can bear. */
+        private static Optional<String> named(Optional<String> organisation) {
+            return organisation.filter(name -> !name.isEmpty());
+        }
+
+        private static Optional<String> ownerOf(NodeId node, Ledger ledger) {
+            return ledger.genesis().lists(MembersContract.ID)
+                    ? ledger.query(new MembersContract.AllMembers()).join().organisationOf(node)
+                    : Optional.empty();
+        }
+
+        private static Optional<String> ownerOf(AccountId account, Ledger ledger) {
+            return ledger.genesis().lists(MembersContract.ID)
+                    ? ledger.query(new MembersContract.OrganisationOf(account)).join()
+                    : Optional.empty();
+        }
+
+        private static void requireNoOtherOwner(String what, Optional<String> owner, String name, String remedy) {
             if (owner.isPresent() && !owner.get().equals(name)) {
                 throw Exit.REJECTED.because("the card's " + what + " belongs to " + SafeText.quote(owner.get())
-                        + "; ask for another card, or move it on purpose with propose call members");
+                        + "; ask for another card, or " + remedy);
             }
         }
 

@@ -10,12 +10,19 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
@@ -30,46 +37,92 @@ import org.tallystick.node.Setting;
 /** A newcomer writes its own card, so the card can name any keys. */
 @Timeout(300)
 class AdmitCommandTest {
-    private static final PublicKey FRESH =
-            PrivateKey.generate(new SecureRandom()).publicKey();
+    private static final PublicKey FRESH = freshKey();
+    private static final AccountId STRANGER = AccountCodec.idOf(FRESH);
+    private static final NodeId OBSERVER = new NodeId(freshKey());
+    private static final NodeId SPARE_NODE = new NodeId(freshKey());
+    private static final AccountId CLERK = AccountCodec.idOf(freshKey());
 
     @TempDir
-    private Path directory;
+    private static Path directory;
 
-    @Test
-    void aCardCannotClaimTheNodeOrAccountOfAnotherOrganisation() throws IOException {
+    private static RunningNode node;
+    private static NodeId nodeOfDelft;
+    private static AccountId governorOfDelft;
+
+    private static PublicKey freshKey() {
+        return PrivateKey.generate(new SecureRandom()).publicKey();
+    }
+
+    /** Delft has both seats. Gouda is a member with a node and an account, and has no seat. */
+    @BeforeAll
+    static void foundAClosedNetwork() {
         NodeSettings settings = new NodeSettings(
                 "", Map.of(Setting.DIRECTORY, directory.resolve("delft").toString(), Setting.LISTEN, "127.0.0.1:0"));
         Validator validator = settings.createKeys().validator("delft");
-        AccountId account = AccountCodec.idOf(settings.account().publicKey());
+        PrivateKey governor = settings.account();
+        nodeOfDelft = validator.node();
+        governorOfDelft = AccountCodec.idOf(governor.publicKey());
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
                 NodeSettings.founding("towns", List.of())
                         .closedNetwork()
                         .validator(validator)
-                        .governance(new Governance(List.of(new Governor("delft", account, FRESH)), 1, 1))
+                        .node(OBSERVER)
+                        .governance(new Governance(List.of(new Governor("delft", governorOfDelft, FRESH)), 1, 1))
                         .build());
-        try (Ledger ledger = settings.builder(List.of()).open()) {
-            RunningNode node = new RunningNode(ledger, settings, List.of());
-            AccountId stranger = AccountCodec.idOf(FRESH);
-
-            assertThat(admit(node, "ede", validator.node(), stranger, Exit.REJECTED))
-                    .contains("node belongs to \"delft\"");
-            assertThat(admit(node, "ede", new NodeId(FRESH), account, Exit.REJECTED))
-                    .contains("account belongs to \"delft\"");
-            admit(node, "ede", new NodeId(FRESH), stranger, Exit.OK);
-            admit(node, "delft", new NodeId(FRESH), account, Exit.OK);
-        }
+        Ledger ledger = settings.builder(List.of()).open();
+        node = new RunningNode(ledger, settings, List.of());
+        Proposal admission = ledger.governance()
+                .proposal(
+                        new MembersContract.AdmitOrganisation("gouda"),
+                        new MembersContract.AdmitNode("gouda", SPARE_NODE),
+                        new MembersContract.AdmitAccount("gouda", CLERK));
+        ledger.account(governor)
+                .call(new GovernanceContract.Propose(admission))
+                .join()
+                .resultOrThrow();
     }
 
-    private String admit(RunningNode at, String name, NodeId node, AccountId account, Exit expected)
-            throws IOException {
-        PublicKey votingKey = PrivateKey.generate(new SecureRandom()).publicKey();
-        MemberCard card = new MemberCard(new Validator(name, votingKey, node), new Governor(name, account, FRESH));
+    @AfterAll
+    static void closeLedger() {
+        node.ledger().close();
+    }
+
+    @Test
+    void aCardCannotClaimTheNodeOrAccountOfAnotherOrganisation() throws IOException {
+        assertThat(propose("admit", card("ede", nodeOfDelft, STRANGER), Exit.REJECTED))
+                .contains("node belongs to \"delft\"");
+        assertThat(propose("admit", card("ede", new NodeId(FRESH), governorOfDelft), Exit.REJECTED))
+                .contains("account belongs to \"delft\"");
+        propose("admit", card("ede", new NodeId(FRESH), STRANGER), Exit.OK);
+        propose("admit", card("delft", new NodeId(FRESH), governorOfDelft), Exit.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"add, node", "replace delft, node", "add-governor, account", "replace-governor delft, account"})
+    void aMemberTakesASeatOnlyUnderItsOwnName(String change, String claimed) throws IOException {
+        assertThat(propose(change, card("ede", SPARE_NODE, CLERK), Exit.REJECTED))
+                .contains(claimed + " belongs to \"gouda\"");
+        propose(change, card("gouda", SPARE_NODE, CLERK), Exit.OK);
+    }
+
+    @Test
+    void aKeyOfNoNamedOrganisationTakesASeatUnderANewName() throws IOException {
+        propose("add", card("ede", OBSERVER, STRANGER), Exit.OK);
+        propose("add-governor", card("ede", OBSERVER, STRANGER), Exit.OK);
+    }
+
+    private static MemberCard card(String name, NodeId claimedNode, AccountId account) {
+        return new MemberCard(new Validator(name, freshKey(), claimedNode), new Governor(name, account, freshKey()));
+    }
+
+    /** Returns what a dry run prints. */
+    private static String propose(String change, MemberCard card, Exit expected) throws IOException {
         Files.writeString(directory.resolve("card.json"), JsonText.print(card.json()));
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(at))
-                .execute("propose", "--dry-run", "admit", "card.json");
+        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+                .execute(("propose --dry-run " + change + " card.json").split(" ", -1));
         assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);
         return output.toString();
     }
