@@ -25,6 +25,9 @@ final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        if (name == null) { // an object of the host that Spring only initialises
+            return bean;
+        }
         if (bean instanceof FactoryBean) {
             factories.add(name);
         } else if (factories.contains(name)) {
