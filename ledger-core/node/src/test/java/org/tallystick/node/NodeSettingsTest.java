@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Deposit.DataClass;
@@ -57,5 +63,111 @@ class NodeSettingsTest {
         }
         assertThatThrownBy(() -> holdingFor("Assen # not Breda").builder(List.of()))
                 .hasMessageContaining("change hold-for");
+    }
+
+    private NodeSettings with(Map<Setting, String> given) {
+        Map<Setting, String> all = new EnumMap<>(Setting.class);
+        all.put(Setting.DIRECTORY, directory.toString());
+        all.putAll(given);
+        return new NodeSettings("tallystick.", all);
+    }
+
+    private NodeSettings with(Setting setting, String value) {
+        return with(Map.of(setting, value));
+    }
+
+    private static void assertNames(Setting setting, String reason, ThrowingCallable use) {
+        assertThatThrownBy(use)
+                .isInstanceOf(SettingException.class)
+                .hasMessageStartingWith("change tallystick." + setting.key() + ": ")
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void aValueIsStrippedAndAnAbsentOneIsThePreset() {
+        NodeSettings settings = with(Setting.PROJECTION, " false ");
+
+        assertThat(settings.flag(Setting.PROJECTION)).isFalse();
+        assertThat(settings.text(Setting.LISTEN)).isEqualTo(Setting.LISTEN.preset());
+        assertNames(
+                Setting.PROJECTION,
+                "true or false",
+                () -> with(Setting.PROJECTION, "no").flag(Setting.PROJECTION));
+    }
+
+    @Test
+    void aPathIsRelativeToTheNodesDirectoryUnlessItIsAbsolute() {
+        Path elsewhere = directory.resolveSibling("keys.p12");
+        NodeSettings settings = with(Setting.KEYS, elsewhere.toString());
+
+        assertThat(settings.path(Setting.GENESIS)).isEqualTo(directory.resolve("genesis.json"));
+        assertThat(settings.path(Setting.KEYS)).isEqualTo(elsewhere);
+    }
+
+    @Test
+    void aSecretIsTheFirstLineThatARegularFileHasNow() throws IOException {
+        NodeSettings settings = with(Map.of());
+        assertNames(Setting.PASSPHRASE_FILE, "cannot be read", () -> settings.secret(Setting.PASSPHRASE_FILE));
+
+        Files.writeString(settings.path(Setting.PASSPHRASE_FILE), " with spaces \r\nsecond line");
+
+        assertThat(new String(settings.secret(Setting.PASSPHRASE_FILE))).isEqualTo(" with spaces ");
+        assertNames(
+                Setting.PASSPHRASE_FILE,
+                "must be a regular file",
+                () -> with(Setting.PASSPHRASE_FILE, ".").secret(Setting.PASSPHRASE_FILE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LISTEN, 30303, expected HOST:PORT",
+        "PEERS, '127.0.0.1:1, http://127.0.0.1:2', expected HOST:PORT",
+        "ANNOUNCE, 127.0.0.1:70000, port",
+        "KEEP_BLOCKS, all, all is not a number",
+        "GENESIS, missing.json, set tallystick.development=true"
+    })
+    void aWrongSettingOfTheNodeIsNamedAndNothingIsCreated(Setting setting, String value, String reason) {
+        assertNames(setting, reason, () -> with(setting, value).builder(List.of()));
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void missingKeysAreNotMadeInPassing() {
+        assertNames(Setting.KEYS, "tallystick init", with(Map.of())::identity);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void developmentFoundsNoNewLedgerOverAnExistingStore() throws IOException {
+        NodeSettings settings = with(Setting.DEVELOPMENT, "true");
+        Files.createDirectory(settings.storage().directory());
+
+        assertNames(Setting.GENESIS, "there is no", () -> settings.builder(List.of()));
+    }
+
+    @Test
+    void aGatewayThatOtherMachinesReachNeedsACertificateAndAnAddress() {
+        String everywhere = "0.0.0.0:8443"; // it is never started
+
+        assertThat(with(Map.of()).gateway()).isEmpty();
+        assertThat(with(Setting.GATEWAY_LISTEN, "[::1]:8080").gateway()).isPresent();
+        assertNames(Setting.GATEWAY_KEY_STORE, "needs it", with(Setting.GATEWAY_LISTEN, everywhere)::gateway);
+        assertNames(
+                Setting.GATEWAY_ADDRESSES,
+                "needs it",
+                with(Map.of(Setting.GATEWAY_LISTEN, everywhere, Setting.GATEWAY_KEY_STORE, "tls.p12"))::gateway);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GATEWAY_CONNECTIONS, many", "GATEWAY_WORK_MILLIS, -1", "GATEWAY_READERS, alice"})
+    void aWrongSettingOfTheGatewayIsNamed(Setting setting, String value) {
+        assertNames(setting, "", with(Map.of(Setting.GATEWAY_LISTEN, "127.0.0.1:0", setting, value))::gateway);
+    }
+
+    @Test
+    void theTextOfSettingsHasNoPassword() {
+        NodeSettings settings = with(Setting.DATABASE_URL, "jdbc:postgresql://127.0.0.1/lists?password=secret");
+
+        assertThat(settings.toString()).contains(directory.toString()).doesNotContain("secret");
     }
 }
