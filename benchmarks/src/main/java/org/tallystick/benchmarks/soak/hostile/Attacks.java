@@ -3,25 +3,16 @@ package org.tallystick.benchmarks.soak.hostile;
 import static org.tallystick.benchmarks.soak.hostile.Participant.accountOf;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.net.URI;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -51,7 +42,25 @@ final class Attacks implements AutoCloseable {
     private static final String SUBMIT = "POST /v1/transactions";
     private static final String ENDLESS = "POST /v1/contracts/grants/queries/Endless";
     private static final String STREAM = "GET /v1/streams/events?from=1";
-    private static final long MAX_WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final int ANNOUNCED_BODY_BYTES = 280_000;
+    private static final int WITHHELD_BODY_BYTES = 80_000;
+    private static final int JSON_DEPTH = 100_000;
+    private static final int ANNOUNCE_BYTES = 65_000;
+    private static final int NOTE_RANDOM_BYTES = 2_250;
+
+    // The staff's accounts sign for several attacks. Each attack has its own lanes, so that they do not collide.
+    private static final int ANNOUNCE_LANE = 1;
+    private static final int BULKY_LANE = 2;
+    private static final int FIRST_ANONYMOUS_GAP_LANE = 300;
+    private static final int FIRST_MEMBER_GAP_LANE = 600;
+    private static final int FIRST_GOSSIP_GAP_LANE = 900;
+    private static final int LANES_PER_ATTACK = 100;
+    private static final int FIRST_SEQUENCE_BEHIND_GAP = 500;
+
+    private static final int BOTNET_NETWORKS = 40;
+    private static final int BOTNET_SUBNETS = 5;
+    private static final int BOTNET_HOSTS = 10;
 
     final Crew crew = new Crew();
     final List<Attack> all = new ArrayList<>();
@@ -88,69 +97,89 @@ final class Attacks implements AutoCloseable {
     }
 
     private void startWithoutKeys() {
-        String post = request(SUBMIT, "", "x".repeat(280_000));
-        String unfinished = post.substring(0, post.length() - 80_000);
-        overHttp("unfinished POSTs", 20, 300, Attacks::botnet, number -> unfinished);
+        String unfinished = unfinishedPost("");
         String pipelined = request("HEAD /v1/streams/blocks", "", "") + request("GET /health/live", "", "");
-        overHttp("HEAD of a stream, a second request, close", 20, 2, Attacks::shared, number -> pipelined);
-        overHttp("idle connections", 100, 1_200, Attacks::botnet, number -> "");
-        overHttp("half a head", 20, 200, Attacks::shared, number -> "GET /v1/status HTTP/1.1\r\nHo");
-        overHttp("unread streams", 10, 500, Attacks::botnet, number -> request(STREAM, "", ""));
-        overHttp("unread files", 10, 200, Attacks::shared, number -> request("GET /tallystick.js", "", ""));
-        overHttp("endless queries", 10, 20, Attacks::botnet, number -> request(ENDLESS, "", "{}"));
-        String nested = request(SUBMIT, "", "[".repeat(100_000));
-        overHttp("nested JSON", 5, 10, Attacks::shared, number -> nested);
-        overHttp(
+        String halfHead = "GET /v1/status HTTP/1.1\r\nHo";
+        String nested = request(SUBMIT, "", "[".repeat(JSON_DEPTH));
+        LongFunction<String> behindGap = number -> submit("", behindGap(number, FIRST_ANONYMOUS_GAP_LANE));
+        flood(
+                "unfinished POSTs",
+                perSecond(20),
+                fromBotnet(number -> unfinished).holding(300));
+        flood(
+                "HEAD of a stream, a second request, close",
+                perSecond(20),
+                fromShared(number -> pipelined).holding(2));
+        flood("idle connections", perSecond(100), fromBotnet(number -> "").holding(1_200));
+        flood("half a head", perSecond(20), fromShared(number -> halfHead).holding(200));
+        flood(
+                "unread streams",
+                perSecond(10),
+                fromBotnet(number -> request(STREAM, "", "")).holding(500));
+        flood(
+                "unread files",
+                perSecond(10),
+                fromShared(number -> request("GET /tallystick.js", "", "")).holding(200));
+        flood(
+                "endless queries",
+                perSecond(10),
+                fromBotnet(number -> request(ENDLESS, "", "{}")).holding(20));
+        flood("nested JSON", perSecond(5), fromShared(number -> nested).holding(10));
+        flood(
                 "POSTs behind a gap, no sign-in",
-                20,
-                20,
-                Attacks::shared,
-                number -> submit("", behindGap(number, 300)));
+                perSecond(20),
+                fromShared(behindGap).holding(20));
     }
 
     private void startForgeries() {
-        AccountId governor = accountOf(consortium.victim.governor());
-        overHttp(
+        flood(
                 "statements in a governor's name, forged X-Forwarded-For",
-                20,
-                40,
-                Attacks::shared,
-                number -> request(
-                        "GET /v1/status",
-                        "X-Forwarded-For: " + botnet(number) + "\r\n"
-                                + consortium.signIn(consortium.victim, governor, hostile.staff(number)),
-                        ""));
-        AccountId stopper = accountOf(consortium.victim.stopper());
-        overHttp(
+                perSecond(20),
+                fromShared(this::forgedStatement).holding(40));
+        flood(
                 "stops in an honest stopper's name",
-                20,
-                40,
-                Attacks::shared,
-                number -> submit(
-                        "", consortium.sign(stopper, hostile.staff(number), lane(number), 0, stop(consortium.victim))));
+                perSecond(20),
+                fromShared(this::forgedStop).holding(40));
+    }
+
+    private String forgedStatement(long number) {
+        AccountId governor = accountOf(consortium.victim.governor());
+        String forgedSource = "X-Forwarded-For: " + botnetAddress(number) + "\r\n";
+        String statement = consortium.signIn(consortium.victim, governor, hostile.staff(number));
+        return request("GET /v1/status", forgedSource + statement, "");
+    }
+
+    private String forgedStop(long number) {
+        AccountId stopper = accountOf(consortium.victim.stopper());
+        return submit("", consortium.sign(stopper, hostile.staff(number), lane(number), 0, stop(consortium.victim)));
     }
 
     private void startAsMemberAtTheGateway() {
-        overHttp(
+        LongFunction<String> behindGap = number -> submit(signedIn(number), behindGap(number, FIRST_MEMBER_GAP_LANE));
+        LongFunction<String> stream = number -> request(STREAM, signedIn(number), "");
+        LongFunction<String> endless = number -> request(ENDLESS, signedIn(number), "{}");
+        LongFunction<String> list = number -> request("GET /v1/transactions?limit=100", signedIn(number), "");
+        flood(
                 "member: POSTs behind a gap, then hanging up",
-                60,
-                400,
-                Attacks::botnet,
-                number -> submit(signedIn(number), behindGap(number, 600)));
-        overHttp("member: unread streams", 10, 500, Attacks::botnet, number -> request(STREAM, signedIn(number), ""));
-        overHttp(
-                "member: endless queries", 10, 20, Attacks::botnet, number -> request(ENDLESS, signedIn(number), "{}"));
-        overHttp(
+                perSecond(60),
+                fromBotnet(behindGap).holding(400));
+        flood("member: unread streams", perSecond(10), fromBotnet(stream).holding(500));
+        flood("member: endless queries", perSecond(10), fromBotnet(endless).holding(20));
+        flood(
                 "member: unread lists of transactions",
-                5,
-                200,
-                Attacks::botnet,
-                number -> request("GET /v1/transactions?limit=100", signedIn(number), ""));
+                perSecond(5),
+                fromBotnet(list).holding(200));
+
         String asGovernor = consortium.signIn(consortium.victim, accountOf(hostile.governor()), hostile.governor());
-        String post = request(SUBMIT, asGovernor, "x".repeat(280_000));
-        String unfinished = post.substring(0, post.length() - 80_000);
-        overHttp("governor: unfinished POSTs", 10, 200, Attacks::botnet, number -> unfinished);
-        overHttp("governor: unread streams", 5, 200, Attacks::botnet, number -> request(STREAM, asGovernor, ""));
+        String unfinished = unfinishedPost(asGovernor);
+        flood(
+                "governor: unfinished POSTs",
+                perSecond(10),
+                fromBotnet(number -> unfinished).holding(200));
+        flood(
+                "governor: unread streams",
+                perSecond(5),
+                fromBotnet(number -> request(STREAM, asGovernor, "")).holding(200));
     }
 
     /** Its own node is bound by no gateway, and passes all that it accepts on to the others. */
@@ -159,21 +188,27 @@ final class Attacks implements AutoCloseable {
         Release release = new Release("grants", 2, Hash.ZERO, Hash.ZERO, 1_000_000);
         floodFromStaff(
                 "member: failing Announce of 65,000 bytes",
-                20,
-                1,
-                number -> new RegistryContract.Announce(release, true, Bytes.wrap(random(65_000))));
-        floodFromStaff("member: calls that fill blocks and state", 100, 2, this::bulky);
-        repeat("member: gossip behind a gap", 60, number -> node.submit(behindGap(number, 900)));
-        repeat("governor: bulky proposals", 5, number -> {
+                perSecond(20),
+                ANNOUNCE_LANE,
+                number -> new RegistryContract.Announce(release, true, Bytes.wrap(random(ANNOUNCE_BYTES))));
+        floodFromStaff("member: calls that fill blocks and state", perSecond(100), BULKY_LANE, this::bulky);
+        repeat(
+                "member: gossip behind a gap",
+                perSecond(60),
+                number -> node.submit(behindGap(number, FIRST_GOSSIP_GAP_LANE)));
+        repeat("governor: bulky proposals", perSecond(5), number -> {
             Call<?>[] calls = {bulky(number), bulky(number), bulky(number), bulky(number)};
             node.account(hostile.governor())
                     .call(new GovernanceContract.Propose(node.governance().proposal(calls)));
         });
-        repeat("stopper: stops", 10, number -> node.account(hostile.stopper()).call(stop(hostile)));
+        repeat(
+                "stopper: stops",
+                perSecond(10),
+                number -> node.account(hostile.stopper()).call(stop(hostile)));
     }
 
     /** What has not become final is sent again, since signing another would only cost the attacker's own processor time. */
-    private void floodFromStaff(String name, int perSecond, int lane, LongFunction<Call<?>> calls) {
+    private void floodFromStaff(String name, double perSecond, int lane, LongFunction<Call<?>> calls) {
         Ledger node = consortium.node(hostile);
         Queue<SignedTransaction> notFinal = new ConcurrentLinkedQueue<>();
         AtomicLong signed = new AtomicLong();
@@ -193,13 +228,30 @@ final class Attacks implements AutoCloseable {
         });
     }
 
-    /** Up to 2,000 addresses in 40 networks. */
-    private static String botnet(long number) {
-        return "127." + (100 + number % 40) + "." + number / 40 % 5 + "." + (1 + number / 200 % 10);
+    /** A rate at strength 1, scaled to the strength of this run. */
+    private double perSecond(int steps) {
+        return strength * steps;
     }
 
-    private static String shared(long unused) {
-        return SHARED_ADDRESS;
+    private HttpFlood fromBotnet(LongFunction<String> requests) {
+        return new HttpFlood(HttpLink.addressOf(gateway), Attacks::botnetAddress, requests);
+    }
+
+    private HttpFlood fromShared(LongFunction<String> requests) {
+        return new HttpFlood(HttpLink.addressOf(gateway), number -> SHARED_ADDRESS, requests);
+    }
+
+    /** One of 2,000 addresses. Consecutive numbers give different networks. */
+    private static String botnetAddress(long number) {
+        long network = 100 + number % BOTNET_NETWORKS;
+        long subnet = number / BOTNET_NETWORKS % BOTNET_SUBNETS;
+        long host = 1 + number / BOTNET_NETWORKS / BOTNET_SUBNETS % BOTNET_HOSTS;
+        return "127." + network + "." + subnet + "." + host;
+    }
+
+    private String unfinishedPost(String headers) {
+        String whole = request(SUBMIT, headers, "x".repeat(ANNOUNCED_BODY_BYTES));
+        return whole.substring(0, whole.length() - WITHHELD_BODY_BYTES);
     }
 
     private String signedIn(long number) {
@@ -215,24 +267,25 @@ final class Attacks implements AutoCloseable {
     }
 
     private static int lane(long number) {
-        return (int) (number % 100);
+        return (int) (number % LANES_PER_ATTACK);
     }
 
     /** A valid transaction that waits for a predecessor which never comes. */
     private SignedTransaction behindGap(long number, int firstLane) {
         Signer key = hostile.staff(number);
         long turn = number / hostile.staff().size();
-        return consortium.sign(accountOf(key), key, firstLane + lane(turn), 500 + turn / 100, new Grants.Withdraw(0));
+        long sequence = FIRST_SEQUENCE_BEHIND_GAP + turn / LANES_PER_ATTACK;
+        return consortium.sign(accountOf(key), key, firstLane + lane(turn), sequence, new Grants.Withdraw(0));
     }
 
     private static Call<?> stop(Participant inNameOf) {
-        Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(3_600);
+        Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(1, ChronoUnit.HOURS);
         return new AccessContract.Stop(
                 new AccessContract.Veto("grants", inNameOf.name()), new AccessContract.Halt("", "spite", end));
     }
 
     private Call<?> bulky(long number) {
-        String note = Base64.getEncoder().encodeToString(random(2_250));
+        String note = Base64.getEncoder().encodeToString(random(NOTE_RANDOM_BYTES));
         AccountId to = accountOf(hostile.governor());
         return new Grants.Give(-1 - number, to, Amount.of(1), Grants.Purpose.SPORT, note, Optional.empty(), List.of());
     }
@@ -243,10 +296,24 @@ final class Attacks implements AutoCloseable {
         return bytes;
     }
 
-    private void repeat(String name, int perSecond, Step step) {
-        Attack attack = new Attack(name, strength * perSecond, new AtomicLong());
-        all.add(attack);
+    private void repeat(String name, double perSecond, Step step) {
+        Attack attack = register(name, perSecond);
         crew.start(name, () -> pace(attack, step));
+    }
+
+    private void flood(String name, double perSecond, HttpFlood flood) {
+        Attack attack = register(name, perSecond);
+        crew.start(name, () -> {
+            try (flood) {
+                pace(attack, flood::send);
+            }
+        });
+    }
+
+    private Attack register(String name, double perSecond) {
+        Attack attack = new Attack(name, perSecond, new AtomicLong());
+        all.add(attack);
+        return attack;
     }
 
     /** An attack that has fallen behind catches up. */
@@ -254,48 +321,8 @@ final class Attacks implements AutoCloseable {
         long began = System.nanoTime();
         while (crew.isOn()) {
             step.take(attack.made().get());
-            crew.pauseUntil(began + (long) (attack.made().incrementAndGet() * 1e9 / attack.perSecond()));
-        }
-    }
-
-    /** Sends each text on a new connection, reads nothing, and hangs up once it has opened {@code held} newer ones. */
-    private void overHttp(String name, int perSecond, int held, LongFunction<String> from, LongFunction<String> text) {
-        Attack attack = new Attack(name, strength * perSecond, new AtomicLong());
-        all.add(attack);
-        Deque<SocketChannel> open = new ArrayDeque<>();
-        crew.start(name, () -> {
-            try {
-                pace(attack, number -> {
-                    open.add(SocketChannel.open());
-                    send(open.getLast(), from.apply(number), text.apply(number));
-                    if (open.size() > held) {
-                        open.remove().close();
-                    }
-                });
-            } finally {
-                for (SocketChannel socket : open) {
-                    socket.close();
-                }
-            }
-        });
-    }
-
-    private void send(SocketChannel socket, String from, String text) throws IOException, InterruptedException {
-        socket.setOption(StandardSocketOptions.SO_RCVBUF, 4_096);
-        socket.setOption(StandardSocketOptions.SO_SNDBUF, 256 << 10);
-        socket.bind(new InetSocketAddress(InetAddress.getByName(from), 0));
-        socket.connect(HttpLink.addressOf(gateway));
-        socket.configureBlocking(false);
-        ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
-        long deadline = System.nanoTime() + MAX_WRITE_NANOS;
-        try {
-            socket.write(bytes);
-            while (bytes.hasRemaining() && System.nanoTime() - deadline < 0) {
-                TimeUnit.MILLISECONDS.sleep(2);
-                socket.write(bytes);
-            }
-        } catch (IOException cutOff) {
-            socket.close();
+            double nextDueSeconds = attack.made().incrementAndGet() / attack.perSecond();
+            crew.pauseUntil(began + (long) (nextDueSeconds * 1e9));
         }
     }
 
