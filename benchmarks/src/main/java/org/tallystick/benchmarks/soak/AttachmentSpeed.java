@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.internal.attachment.AttachmentContent;
@@ -22,6 +23,7 @@ import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import picocli.CommandLine;
 
+/** Measures the encrypted files of attachments alone. The first rounds warm up the JVM. */
 @CommandLine.Command(
         name = "attachments",
         sortOptions = false,
@@ -30,6 +32,13 @@ import picocli.CommandLine;
             "They are hashed, encrypted and synced, without network or reading log."
         })
 final class AttachmentSpeed implements Callable<Integer> {
+    private static final int ROUNDS = 4;
+    private static final int SMALL_BYTES = 1_000;
+    private static final int SMALL_COUNT = 5_000;
+    private static final int LARGE_BYTES = 10_000_000;
+    private static final int LARGE_COUNT = 40;
+    private static final double MB = 1e6;
+
     @Override
     public Integer call() throws IOException {
         try (TemporaryDirectory directory = new TemporaryDirectory()) {
@@ -37,47 +46,51 @@ final class AttachmentSpeed implements Callable<Integer> {
                     FileAttachmentStore.at(directory.path().resolve("files")),
                     FileKeyVault.at(directory.path().resolve("vault"), new char[] {'x'}),
                     Map.of());
-            for (int round = 0; round < 4; round++) {
-                measure(files, 1_000, 5_000);
-                measure(files, 10_000_000, 40);
+            for (int round = 0; round < ROUNDS; round++) {
+                measure(files, SMALL_BYTES, SMALL_COUNT);
+                measure(files, LARGE_BYTES, LARGE_COUNT);
             }
         }
-        return 0;
+        return ExitStatus.PASSED;
     }
 
     private static void measure(SealedFiles files, int size, int count) throws IOException {
         byte[] bytes = new byte[size];
-        List<Hash> all = new ArrayList<>();
+        List<Hash> commitments = new ArrayList<>();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long cpuBefore = threads.getCurrentThreadCpuTime();
         long began = System.nanoTime();
         for (int i = 0; i < count; i++) {
-            all.add(files.put(
-                            "town",
-                            Instant.EPOCH,
-                            chunk -> {},
-                            out -> AttachmentContent.write(
-                                    Hash.ZERO,
-                                    List.of(new Part("scan", true, () -> new ByteArrayInputStream(bytes))),
-                                    out))
-                    .commitment());
+            commitments.add(store(files, bytes));
         }
         long stored = System.nanoTime();
-        double busy = 100.0 * (threads.getCurrentThreadCpuTime() - cpuBefore) / (stored - began);
-        for (Hash one : all) {
-            ChunkSource source = files.source(one);
-            AttachmentContent.open(source, one)
-                    .parts(source)
-                    .get(0)
-                    .content()
-                    .open()
-                    .transferTo(OutputStream.nullOutputStream());
+        double busyPercent = 100.0 * (threads.getCurrentThreadCpuTime() - cpuBefore) / (stored - began);
+        for (Hash commitment : commitments) {
+            read(files, commitment);
         }
-        double writes = count * 1e9 / (stored - began);
-        double reads = count * 1e9 / (System.nanoTime() - stored);
+        double writesPerSecond = count * 1e9 / (stored - began);
+        double readsPerSecond = count * 1e9 / (System.nanoTime() - stored);
         say(
                 "%,10d bytes: %,.0f stored a second (%.0f MB/s, %.0f %% of a core), %,.0f read (%.0f MB/s)",
-                size, writes, writes * size / 1e6, busy, reads, reads * size / 1e6);
-        files.erase(all);
+                size,
+                writesPerSecond,
+                writesPerSecond * size / MB,
+                busyPercent,
+                readsPerSecond,
+                readsPerSecond * size / MB);
+        files.erase(commitments);
+    }
+
+    /** Stores an attachment of one part, and returns its commitment. */
+    private static Hash store(SealedFiles files, byte[] bytes) throws IOException {
+        List<Part> parts = List.of(new Part("scan", true, () -> new ByteArrayInputStream(bytes)));
+        return files.put("town", Instant.EPOCH, chunk -> {}, out -> AttachmentContent.write(Hash.ZERO, parts, out))
+                .commitment();
+    }
+
+    private static void read(SealedFiles files, Hash commitment) throws IOException {
+        ChunkSource source = files.source(commitment);
+        Part part = AttachmentContent.open(source, commitment).parts(source).get(0);
+        part.content().open().transferTo(OutputStream.nullOutputStream());
     }
 }

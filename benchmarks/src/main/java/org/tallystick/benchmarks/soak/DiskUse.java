@@ -3,17 +3,18 @@ package org.tallystick.benchmarks.soak;
 import static org.tallystick.benchmarks.Output.say;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
+import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
@@ -42,6 +43,14 @@ import picocli.CommandLine;
         })
 final class DiskUse implements Callable<Integer> {
     private static final int LANES = 500;
+    private static final int FIRST_PAYEE = 100;
+    private static final int TRANSFERS_PER_PROGRESS_LINE = 100_000;
+    private static final Duration VALIDITY = Duration.ofMinutes(50);
+    private static final int SIGNATURE_BYTES = 64;
+    private static final long MIB = 1 << 20;
+
+    /** A node that keeps all blocks may take this many bytes on disk for each byte of its transactions. */
+    private static final double MAX_DISK_RATIO = 1.5;
 
     @CommandLine.Option(
             names = "--dir",
@@ -96,44 +105,27 @@ final class DiskUse implements Callable<Integer> {
 
                 @Override
                 public Bytes sign(byte[] message) {
-                    byte[] signature = new byte[64];
+                    byte[] signature = new byte[SIGNATURE_BYTES];
                     random.nextBytes(signature);
                     return Bytes.wrap(signature);
                 }
             };
-    private long raw;
+    private long transactionBytes;
 
     @Override
     public Integer call() throws Exception {
-        NodeConfig solo = new SoloLedger().storage(RocksDbStorage.at(directory)).config();
-        NodeConfig trusting = new NodeConfig(
-                solo.genesis(),
-                solo.nodeKey(),
-                solo.validatorKeys(),
-                solo.storage(),
-                solo.transport(),
-                solo.engine(),
-                solo.contracts(),
-                (key, message, signature) -> true,
-                solo.limits(),
-                solo.syncLimits(),
-                solo.runtime());
         Retention retention = keepBlocks == null ? Retention.ARCHIVE : Retention.ofBlocks(keepBlocks);
         long height;
         long failed;
-        try (Ledger ledger = SoloLedger.open(trusting, retention);
+        try (Ledger ledger = SoloLedger.open(configWithoutSignatureChecks(), retention);
                 PacedSender sender = new PacedSender(ledger, underWay)) {
             sender.send(signed(ledger, TokenCalls.issue("EUR", id, Long.MAX_VALUE / 2), 0, 0));
             sender.await();
             for (int i = 0; i < transfers; i++) {
-                byte[] note = new byte[memo];
-                random.nextBytes(note);
-                AccountId to = AccountCodec.idOf(
-                        MockSigner.numbered(100 + random.nextInt(accounts)).publicKey());
-                sender.send(
-                        signed(ledger, TokenCalls.transfer(asset, to, 1, Bytes.wrap(note)), 1 + i % LANES, i / LANES));
-                if (i % 100_000 == 99_999) {
-                    say("%d sent, block %d, %d MiB", i + 1, ledger.head().height(), sizeOf(directory) >> 20);
+                int lane = 1 + i % LANES;
+                sender.send(signed(ledger, randomTransfer(), lane, i / LANES));
+                if ((i + 1) % TRANSFERS_PER_PROGRESS_LINE == 0) {
+                    say("%d sent, block %d, %d MiB", i + 1, ledger.head().height(), sizeOf(directory) / MIB);
                 }
             }
             sender.await();
@@ -147,46 +139,62 @@ final class DiskUse implements Callable<Integer> {
                 transfers,
                 failed,
                 height,
-                raw >> 20,
-                disk >> 20,
-                disk / (double) raw,
-                sizeOf(directory.resolve("db")) >> 20,
-                sizeOf(directory.resolve("db"), ".sst") >> 20,
-                sizeOf(directory.resolve("db"), ".log") >> 20,
-                sizeOf(directory.resolve("votes")) >> 20);
-        return failed == 0 && (keepBlocks != null || disk <= 1.5 * raw) ? 0 : 1;
+                transactionBytes / MIB,
+                disk / MIB,
+                disk / (double) transactionBytes,
+                sizeOf(directory.resolve("db")) / MIB,
+                sizeOf(directory.resolve("db"), ".sst") / MIB,
+                sizeOf(directory.resolve("db"), ".log") / MIB,
+                sizeOf(directory.resolve("votes")) / MIB);
+        boolean smallEnough = keepBlocks != null || disk <= MAX_DISK_RATIO * transactionBytes;
+        return ExitStatus.of(failed == 0 && smallEnough);
+    }
+
+    private NodeConfig configWithoutSignatureChecks() {
+        NodeConfig solo = new SoloLedger().storage(RocksDbStorage.at(directory)).config();
+        return new NodeConfig(
+                solo.genesis(),
+                solo.nodeKey(),
+                solo.validatorKeys(),
+                solo.storage(),
+                solo.transport(),
+                solo.engine(),
+                solo.contracts(),
+                (key, message, signature) -> true,
+                solo.limits(),
+                solo.syncLimits(),
+                solo.runtime());
+    }
+
+    private Bytes randomTransfer() {
+        byte[] note = new byte[memo];
+        random.nextBytes(note);
+        PublicKey payee =
+                MockSigner.numbered(FIRST_PAYEE + random.nextInt(accounts)).publicKey();
+        return TokenCalls.transfer(asset, AccountCodec.idOf(payee), 1, Bytes.wrap(note));
     }
 
     private SignedTransaction signed(Ledger ledger, Bytes call, int lane, long sequence) {
         Transaction body = Transaction.builder(ledger.chainId(), id)
                 .place(lane, sequence)
-                .validUntil(Instant.now().plusMillis(3_000_000))
+                .validUntil(Instant.now().plus(VALIDITY))
                 .call(TokenContract.ID, call)
                 .build();
         SignedTransaction signed = TransactionCodec.sign(body, List.of(unpredictable));
-        raw += EncodedTransaction.of(signed).bytes().size();
+        transactionBytes += EncodedTransaction.of(signed).bytes().size();
         return signed;
     }
 
     private static long sizeOf(Path directory) throws IOException {
-        return sizeOf(directory, "");
+        return ProcessUsage.directoryBytes(directory);
     }
 
-    /** Of files whose names end so; those that vanish meanwhile do not count. */
-    private static long sizeOf(Path directory, String ending) throws IOException {
-        long[] sum = new long[1];
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                sum[0] += file.toString().endsWith(ending) ? attributes.size() : 0;
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) {
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return sum[0];
+    /** The bytes of the files with a suffix. Only for a node that is closed, whose files no longer vanish. */
+    private static long sizeOf(Path directory, String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
     }
 }
