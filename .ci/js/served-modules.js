@@ -2,13 +2,17 @@
 import { existsSync } from 'node:fs';
 
 const GATEWAY_FILES = new URL('../../p2p/gateway/src/main/resources/org/tallystick/gateway/', import.meta.url);
+const GATEWAY_ALIAS = '#gateway/';
 const APPLICATIONS = '/src/main/resources/org/tallystick/examples/';
 
 /**
- * Finds the gateway's files one folder above an application's pages, where they are served.
+ * Finds the gateway's files under their alias, and one folder above an application's pages, where they are served.
  * @type {import('node:module').ResolveHook}
  */
 export function resolve(specifier, context, nextResolve) {
+  if (specifier.startsWith(GATEWAY_ALIAS)) {
+    return nextResolve(new URL(specifier.slice(GATEWAY_ALIAS.length), GATEWAY_FILES).href, context);
+  }
   if (specifier.startsWith('../') && context.parentURL?.includes(APPLICATIONS)) {
     const target = new URL(specifier, context.parentURL);
     if (!existsSync(target)) {

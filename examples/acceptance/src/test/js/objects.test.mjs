@@ -4,22 +4,43 @@ import { execFileSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import test from 'node:test';
 import { runInNewContext } from 'node:vm';
-import { Key, connect, decode, encode, signStatement } from './tallystick.mjs';
+import { grant, setting } from './support.mjs';
+import { Key, connect, signStatement } from './tallystick.js';
 import { reactive, readonly, ref } from './vue.mjs';
 
-const { SHIPPED } = process.env;
-const grant = (to, note) => ({ order: 200, to, amount: 5, purpose: 'SPORT', note, ages: [4] });
+const SHIPPED = setting('SHIPPED');
+const ORDER = 200;
 
-/** Wraps every object that can be reached, whatever its class. */
-function deepProxy(target) {
-  const wrap = (value) => (typeof value === 'object' && value !== null ? deepProxy(value) : value);
-  return new Proxy(target, { get: (...at) => wrap(Reflect.get(...at)) });
+/**
+ * @param {unknown} value
+ * @returns {value is object}
+ */
+function isObject(value) {
+  return typeof value === 'object' && value !== null;
 }
 
+/**
+ * Wraps every object that can be reached, whatever its class.
+ * @template {object} T
+ * @param {T} target
+ * @returns {T}
+ */
+function deepProxy(target) {
+  return new Proxy(target, {
+    get(...access) {
+      const member = Reflect.get(...access);
+      return isObject(member) ? deepProxy(member) : member;
+    },
+  });
+}
+
+/**
+ * @template {object} T
+ * @param {T} value
+ * @returns {T}
+ */
 function deepFreeze(value) {
-  Object.values(value)
-    .filter((member) => typeof member === 'object' && member !== null)
-    .forEach(deepFreeze);
+  Object.values(value).filter(isObject).forEach(deepFreeze);
   return Object.freeze(value);
 }
 
@@ -28,7 +49,7 @@ for (const [name, wrap] of Object.entries({ reactive, readonly, deepProxy, deepF
     const key = wrap(await Key.generate({ exportable: true }));
     const client = wrap(await connect(SHIPPED, wrap({ keys: [key] })));
     await client.refresh();
-    const { id, receipt } = await client.call('grants', 'Give', wrap(grant(key.account, name)));
+    const { id, receipt } = await client.call('grants', 'Give', wrap(grant(ORDER, key.account, name)));
     const { call, checkpoint } = await client.proveTransaction(id);
     assert.equal(call.value.note, name);
     await wrap(await connect(SHIPPED, { key, checkpoint })).proveTransaction(id);
@@ -43,7 +64,7 @@ for (const [name, wrap] of Object.entries({ reactive, readonly, deepProxy, deepF
 test('a cloned key signs, methods work on their own, and JSON holds no secret', async () => {
   const key = await Key.generate();
   const { call } = await connect(SHIPPED, { key: structuredClone(key) });
-  assert.equal((await call('grants', 'Give', grant(key.account, ''))).status, 'SUCCEEDED');
+  assert.equal((await call('grants', 'Give', grant(ORDER, key.account))).status, 'SUCCEEDED');
   assert.equal(await Key.from(structuredClone(key)).sign(Uint8Array.of(1)), await key.sign(Uint8Array.of(1)));
   assert.throws(() => Key.from(JSON.parse(JSON.stringify(key))), { reason: 'BAD_KEY' });
   const error = await call('grants', 'Withdraw', { order: -1 }).catch((thrown) => thrown);
@@ -54,14 +75,14 @@ test('a cloned key signs, methods work on their own, and JSON holds no secret', 
 test('what is signed and asked is the form as it was, though the page resets it at once', async () => {
   const key = await Key.generate();
   const client = await connect(SHIPPED, { key });
-  const form = reactive(grant(key.account, 'as typed'));
+  const form = reactive(grant(ORDER, key.account, 'as typed'));
   const sending = client.call('grants', 'Give', form);
   form.note = '';
   form.ages.pop();
   const { receipt } = await sending;
-  assert.deepEqual(receipt.call.value, { ...grant(key.account, 'as typed'), order: '200', amount: '5' });
+  assert.deepEqual(receipt.call.value, { ...grant(ORDER, key.account, 'as typed'), order: String(ORDER), amount: '5' });
 
-  const question = reactive({ order: 200 });
+  const question = reactive({ order: ORDER });
   const asking = client.query('grants', 'Find', question);
   question.order = -1;
   assert.equal((await asking).note, 'as typed');
@@ -70,12 +91,6 @@ test('what is signed and asked is the form as it was, though the page resets it 
   const consent = await signStatement(client.chainId, await client.schema('grants'), 'Consent', fields, [key]);
   fields.number = 2;
   assert.equal((await client.call('grants', 'Agree', { consent: structuredClone(consent) })).receipt.result, '1');
-});
-
-test('an optional field may have the name of a member of all objects', () => {
-  const fields = ['constructor', 'valueOf'].map((name) => ({ name, type: 'optional', of: { type: 'int' } }));
-  const schema = { types: { Odd: fields } };
-  assert.deepEqual(decode(schema, { type: 'Odd' }, encode(schema, { type: 'Odd' }, { valueOf: 1 })), { valueOf: 1 });
 });
 
 test('a value that a copy would lose is rejected, and never taken for an absent one', async () => {
@@ -87,6 +102,7 @@ test('a value that a copy would lose is rejected, and never taken for an absent 
       return 5;
     }
   }
+  /** @type {{limit?: object}} */
   const cycle = {};
   cycle.limit = cycle;
   const forms = [
@@ -107,20 +123,16 @@ test('a value that a copy would lose is rejected, and never taken for an absent 
     await assert.rejects(client.call('grants', 'Cap', form), rejection);
     await assert.rejects(client.query('grants', 'Cap', form), rejection);
   }
-  const model = Object.assign(new Form(), { toJSON: () => ({ limit: 5 }) });
-  assert.deepEqual(decode(schema, { type: 'Cap' }, encode(schema, { type: 'Cap' }, model)), { limit: 5 });
-
-  const gaps = { type: 'list', max: 2, of: { type: 'optional', of: { type: 'int' } } };
-  assert.deepEqual(decode(schema, gaps, encode(schema, gaps, new Array(2))), [null, null]);
 });
 
 test('the module works minified for older browsers, and loads on a server without any web API', async () => {
-  const bundle = (...options) => execFileSync('esbuild', ['--bundle', '--minify', 'tallystick.mjs', ...options]);
+  /** @param {string[]} options */
+  const bundle = (...options) => execFileSync('esbuild', ['--bundle', '--minify', 'tallystick.js', ...options]);
   bundle('--format=cjs', '--target=es2020', '--outfile=bundle.cjs');
   const bundled = createRequire(import.meta.url)('./bundle.cjs');
   const key = await bundled.Key.generate();
   const client = reactive(await bundled.connect(SHIPPED, { key }));
-  assert.equal((await client.call('grants', 'Give', grant(key.account, ''))).status, 'SUCCEEDED');
+  assert.equal((await client.call('grants', 'Give', grant(ORDER, key.account))).status, 'SUCCEEDED');
 
   const bare = runInNewContext(`${bundle('--global-name=tallystick')}; tallystick`);
   await assert.rejects(bare.connect(SHIPPED), { reason: 'UNSUPPORTED' });

@@ -107,9 +107,8 @@ class ClientsIT {
             Files.write(
                     directory.resolve("checkpoint"),
                     ledger.governance().checkpoint().toBytes().toArray());
-            fetch("/tallystick.js", "tallystick.mjs");
-            Files.copy(Path.of("src/test/js/client.test.mjs"), directory.resolve("test.mjs"));
-            assertThat(run("node", "test.mjs")).contains("fail 0");
+            ClientFiles.install(gateway.uri(), directory, "client.test.mjs", "support.mjs");
+            assertThat(run("node", "client.test.mjs")).contains("fail 0");
         }
     }
 
@@ -128,7 +127,7 @@ class ClientsIT {
     void theFirstExamplesOfTheGuidesRun() throws Exception {
         gateway.publicScope("");
         try (Ledger ledger = open()) {
-            fetch("/tallystick.js", "tallystick.mjs");
+            ClientFiles.install(gateway.uri(), directory);
             Files.writeString(
                     directory.resolve("pay.mjs"),
                     code("start/javascript.md", "js").get(0));

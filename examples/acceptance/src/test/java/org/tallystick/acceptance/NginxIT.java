@@ -91,10 +91,8 @@ class NginxIT extends InBrowser {
         Path site = Files.createDirectories(directory.resolve("nginx/site"));
         Files.writeString(site.resolve("index.html"), "<!doctype html><h1>Another site</h1><div id=app></div>");
         copy(VUE, site.resolve("vue.mjs"));
-        copy("/org/tallystick/gateway/tallystick.js", site.resolve("tallystick.mjs"));
-        for (String script : List.of("proxies.test.mjs", "objects.test.mjs", "shop.mjs")) {
-            Files.copy(Path.of("src/test/js", script), site.resolve(script));
-        }
+        URI gateway = URI.create("http://127.0.0.1:" + gatewayPort);
+        ClientFiles.install(gateway, site, "proxies.test.mjs", "objects.test.mjs", "shop.mjs", "support.mjs");
     }
 
     private static Ledger node(String name, int port) {

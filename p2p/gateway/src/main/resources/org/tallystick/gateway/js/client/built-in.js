@@ -1,0 +1,26 @@
+// Recognizes the schemas of the built-in contracts, which never change and so need no proof.
+import { sha256, utf8 } from './bytes.js';
+
+/** @import { Schema } from './values.js' */
+
+/** The SHA-256 hash of each schema, as compact JSON without labels. */
+const SCHEMA_HASHES = new Map([
+  ['access', 'c93efc69ba1a0e91baaf4d45ca10891c278627b5f767336e035a9cedc23fb7c7'],
+  ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
+  ['attachments', '57dddb68b8859c6a39b3f0ca2bb123ff82f615a395865033483d9c4fbef0c213'],
+  ['governance', '2debe11ffb2b5d3439bea5bbd68821d19975e1675a9cb53e135c0b28116a6c8e'],
+  ['members', '2daafd7cc5f4bd688bfd5d27db59f9e9c5975ff9c41f3c202b67c88f7975ea59'],
+  ['registry', 'af8978468fc6e2f128826f6eff9b0e9794fba8dad9dc679ebf9baeb1be7df720'],
+  ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
+]);
+
+/**
+ * Whether a schema is that of a built-in contract. Its labels can be anything.
+ * @param {string} contract
+ * @param {Schema} schema
+ * @returns {Promise<boolean>}
+ */
+export async function isBuiltInSchema(contract, schema) {
+  const withoutLabels = JSON.stringify({ ...schema, labels: {} });
+  return SCHEMA_HASHES.get(contract) === (await sha256(utf8(withoutLabels)));
+}

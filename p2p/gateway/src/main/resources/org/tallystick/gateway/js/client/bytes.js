@@ -1,0 +1,274 @@
+// Writes and reads the encoding of docs/reference/formats.md. Hashes and ids are hexadecimal text throughout the client.
+import { check } from './errors.js';
+
+/**
+ * Bytes to be joined: an array of bytes, a single byte, hexadecimal text, or a list of any of these.
+ * @typedef {Uint8Array | number | string | ByteParts} BytePart
+ */
+/** @typedef {BytePart[]} ByteParts */
+
+/** The sizes of the integers, in bytes. All are big-endian. */
+export const U8 = 1;
+export const U16 = 2;
+export const U32 = 4;
+export const U64 = 8;
+
+export const HASH_SIZE = 32;
+export const SIGNATURE_SIZE = 64;
+export const ZERO_HASH = '00'.repeat(HASH_SIZE);
+
+/** The number of the signature scheme Ed25519, which stands before a key in bytes. */
+export const ED25519 = 1;
+
+/** What stands before a key in text. */
+export const KEY_PREFIX = 'ed25519:';
+
+const PUBLIC_KEY_SIZE = 32;
+const TAG_SIZE = 16;
+const MAX_LIST_SIZE = 65_535;
+
+/**
+ * @param {Uint8Array} bytes
+ * @returns {string} two lower-case hexadecimal digits for each byte
+ */
+export function toHex(bytes) {
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/**
+ * @param {string} hex pairs of hexadecimal digits, in either case
+ * @returns {Uint8Array<ArrayBuffer>}
+ * @throws {LedgerError} MALFORMED for anything else
+ */
+export function fromHex(hex) {
+  const isHex = typeof hex === 'string' && hex.length % 2 === 0 && !/[^0-9a-f]/i.test(hex);
+  check(isHex, 'expected pairs of hexadecimal digits');
+  return Uint8Array.from({ length: hex.length / 2 }, (_, index) => parseInt(hex.slice(2 * index, 2 * index + 2), 16));
+}
+
+/** @param {string} text */
+export function utf8(text) {
+  return new TextEncoder().encode(text);
+}
+
+/**
+ * Decodes strictly: malformed UTF-8 throws, and a byte order mark stays.
+ * @param {Uint8Array} bytes
+ */
+export function fromUtf8(bytes) {
+  return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+}
+
+/**
+ * @param {BytePart} part
+ * @returns {ArrayLike<number>[]}
+ */
+function chunksOf(part) {
+  if (Array.isArray(part)) {
+    return part.flatMap(chunksOf);
+  }
+  if (typeof part === 'string') {
+    return [fromHex(part)];
+  }
+  return typeof part === 'number' ? [[part]] : [part];
+}
+
+/**
+ * Concatenates bytes.
+ * @param {ByteParts} parts
+ * @returns {Uint8Array<ArrayBuffer>}
+ */
+export function join(...parts) {
+  const chunks = chunksOf(parts);
+  const joined = new Uint8Array(chunks.reduce((size, chunk) => size + chunk.length, 0));
+  let offset = 0;
+  for (const chunk of chunks) {
+    joined.set(chunk, offset);
+    offset += chunk.length;
+  }
+  return joined;
+}
+
+/**
+ * An unsigned integer.
+ * @param {number} size in bytes
+ * @param {number | bigint | string} value
+ * @returns {string} hexadecimal
+ */
+export function uint(size, value) {
+  const number = BigInt(value);
+  check(number >= 0n && number < 1n << BigInt(8 * size), `${value} does not fit ${size} bytes`);
+  return number.toString(16).padStart(2 * size, '0');
+}
+
+/**
+ * Bytes after their length, or the items of a list after their number.
+ * @param {number} size of the length, in bytes
+ * @param {Uint8Array | ByteParts} content
+ * @returns {BytePart}
+ */
+export function sized(size, content) {
+  return [uint(size, content.length), content];
+}
+
+/**
+ * A `text` of formats.md: UTF-8 after its length.
+ * @param {string} text
+ */
+export function sizedText(text) {
+  return sized(U16, utf8(text));
+}
+
+/**
+ * The bytes that begin a hashed or signed message, so that it cannot pass for a message of another purpose.
+ * @param {string} purpose
+ */
+export function tag(purpose) {
+  return utf8(`tallystick/${purpose}`.padEnd(TAG_SIZE));
+}
+
+/**
+ * @param {ByteParts} parts
+ * @returns {Promise<string>} the SHA-256 hash of the joined parts
+ */
+export async function sha256(...parts) {
+  return toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', join(parts))));
+}
+
+/** Reads fields one after another. Each method throws MALFORMED if the bytes do not hold its field. */
+export class ByteReader {
+  #bytes;
+  #position = 0;
+
+  /** @param {Uint8Array} bytes */
+  constructor(bytes) {
+    this.#bytes = bytes;
+  }
+
+  /**
+   * Reads a value that fills the bytes exactly.
+   * @template T
+   * @param {Uint8Array} bytes
+   * @param {(input: ByteReader) => T} read
+   * @returns {T}
+   */
+  static whole(bytes, read) {
+    const input = new ByteReader(bytes);
+    const value = read(input);
+    check(input.isAtEnd, 'bytes are left after the value');
+    return value;
+  }
+
+  /** The number of bytes that have been read. */
+  get position() {
+    return this.#position;
+  }
+
+  get isAtEnd() {
+    return this.#position === this.#bytes.length;
+  }
+
+  /**
+   * The bytes that have been read from a position on.
+   * @param {number} start
+   */
+  since(start) {
+    return this.#bytes.subarray(start, this.#position);
+  }
+
+  /**
+   * The number of bytes before the next one with a value; negative if there is none.
+   * @param {number} byte
+   */
+  distanceTo(byte) {
+    return this.#bytes.indexOf(byte, this.#position) - this.#position;
+  }
+
+  /** @param {number} size */
+  raw(size) {
+    const start = this.#position;
+    check(size >= 0 && start + size <= this.#bytes.length, 'the bytes end too early');
+    this.#position += size;
+    return this.since(start);
+  }
+
+  /**
+   * Passes over a field that this client has no use for.
+   * @param {string} field its name in formats.md
+   * @param {number} size
+   */
+  skip(field, size) {
+    check(this.#position + size <= this.#bytes.length, `the bytes end before ${field}`);
+    this.#position += size;
+  }
+
+  /**
+   * Reads a field that can have only one value.
+   * @param {string} field its name in formats.md
+   * @param {BytePart} value
+   */
+  expect(field, value) {
+    const expected = join(value);
+    check(toHex(this.raw(expected.length)) === toHex(expected), `unexpected ${field}`);
+  }
+
+  /**
+   * An unsigned integer of any magnitude.
+   * @param {number} size
+   */
+  bigUint(size) {
+    return BigInt(`0x${toHex(this.raw(size))}`);
+  }
+
+  /**
+   * An unsigned integer that a JavaScript number holds exactly.
+   * @param {number} size
+   * @param {number} [max]
+   */
+  uint(size, max = Number.MAX_SAFE_INTEGER) {
+    const value = this.bigUint(size);
+    check(value <= max, `${value} is above ${max}`);
+    return Number(value);
+  }
+
+  /** A byte that is 0 or 1. */
+  flag() {
+    return this.uint(U8, 1) === 1;
+  }
+
+  hash() {
+    return toHex(this.raw(HASH_SIZE));
+  }
+
+  /** A public key, as `ed25519:HEX`. */
+  key() {
+    this.expect('signature scheme', ED25519);
+    return KEY_PREFIX + toHex(this.raw(PUBLIC_KEY_SIZE));
+  }
+
+  /**
+   * Bytes after their length.
+   * @param {number} size of the length
+   * @param {number} [max] the greatest length
+   */
+  bytes(size, max) {
+    return this.raw(this.uint(size, max));
+  }
+
+  /** @param {number} [max] the greatest length, in bytes */
+  text(max) {
+    return fromUtf8(this.bytes(U16, max));
+  }
+
+  /**
+   * Items after their number.
+   * @template T
+   * @param {number} size of the number
+   * @param {() => T} readItem
+   * @param {number} [max] the greatest number
+   * @returns {T[]}
+   */
+  list(size, readItem, max = MAX_LIST_SIZE) {
+    return Array.from({ length: this.uint(size, max) }, readItem);
+  }
+}

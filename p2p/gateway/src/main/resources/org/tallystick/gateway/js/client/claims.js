@@ -1,0 +1,260 @@
+// Checks what a proof claims of a final block: that it has a transaction, a receipt, or a value in its state.
+import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, sha256, sized, tag, toHex, utf8 } from './bytes.js';
+import { checkProven } from './errors.js';
+import { TRANSACTION_VERSION, transactionId } from './signing.js';
+
+/** @import { BytePart } from './bytes.js' */
+/** @import { Header } from './finality.js' */
+
+/** @typedef {{contract: string, name: string, data: Uint8Array}} EncodedRecord an event, or the reason of a revert */
+
+/**
+ * @typedef {object} ClaimedOutcome
+ * @property {'SUCCEEDED' | 'REVERTED' | 'FAILED'} status
+ * @property {Uint8Array} [result] of a call that succeeded
+ * @property {EncodedRecord} [revert] of a call that reverted
+ * @property {number} [cause] of a call that failed: 1 exception, 2 out of resources, 3 unknown contract
+ */
+
+/** @typedef {Awaited<ReturnType<typeof readTransaction>>} ClaimedTransaction */
+/** @typedef {ReturnType<typeof readReceipt>} ClaimedReceipt */
+
+/**
+ * @typedef {object} ClaimedValue
+ * @property {string} space a contract's name, or empty for the ledger's own keys
+ * @property {string} key in hexadecimal
+ * @property {Uint8Array | null} value null if the key has none
+ */
+
+/** @typedef {{transactions: ClaimedTransaction[], receipts: ClaimedReceipt[], values: ClaimedValue[]}} Claims */
+
+const MAX_CLAIMS = 1_000;
+const MAX_PATH_LENGTH = 64;
+const KEY_BITS = 8 * HASH_SIZE;
+const RECEIPT_VERSION = 1;
+
+/** The first byte of what is hashed for a node of a Merkle tree or of the state trie. */
+const NodeKind = { LEAF: 0, INNER: 1 };
+const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3 };
+const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3 };
+const PathEnd = { EMPTY_SUBTREE: 0, OWN_LEAF: 1, OTHER_LEAF: 2 };
+
+/** @param {number} count at least 2 */
+function largestPowerOfTwoBelow(count) {
+  const binaryDigits = (count - 1).toString(2).length;
+  return 2 ** (binaryDigits - 1);
+}
+
+/**
+ * The root that a path leads to from an entry of a list (RFC 6962, section 2.1.1).
+ * @param {BytePart} entry
+ * @param {number} index
+ * @param {number} size of the list
+ * @param {string[]} path lowest first
+ * @returns {Promise<string | null>} null if the path is too long
+ */
+async function listRoot(entry, index, size, path) {
+  if (size === 1) {
+    return path.length === 0 ? sha256(NodeKind.LEAF, entry) : null;
+  }
+  const sibling = path.at(-1);
+  checkProven(sibling, 'a path is too short');
+  const below = path.slice(0, -1);
+  const leftSize = largestPowerOfTwoBelow(size);
+  if (index < leftSize) {
+    const left = await listRoot(entry, index, leftSize, below);
+    return left && sha256(NodeKind.INNER, left, sibling);
+  }
+  const right = await listRoot(entry, index - leftSize, size - leftSize, below);
+  return right && sha256(NodeKind.INNER, sibling, right);
+}
+
+/**
+ * Reads a path, and checks that it leads from an entry to the root of a list.
+ * @param {ByteReader} input
+ * @param {BytePart} entry
+ * @param {{index: number, size: number, root: string}} place
+ */
+export async function checkIncluded(input, entry, { index, size, root }) {
+  const path = input.list(U8, () => input.hash(), MAX_PATH_LENGTH);
+  const isIncluded = index < size && (await listRoot(entry, index, size, path)) === root;
+  checkProven(isIncluded, 'an entry is not in the block that it names');
+}
+
+/** @param {ByteReader} input */
+function readKeyProof(input) {
+  const end = input.uint(U8, PathEnd.OTHER_LEAF);
+  const otherLeaf = end === PathEnd.OTHER_LEAF ? { keyHash: input.hash(), valueHash: input.hash() } : null;
+  const siblings = input.list(U16, () => input.hash(), KEY_BITS);
+  return { end, otherLeaf, siblings };
+}
+
+/**
+ * The way from the root of the state trie towards a key: 0 for left and 1 for right.
+ * @param {string} keyHash
+ * @param {number} depth
+ */
+function branchesTo(keyHash, depth) {
+  return BigInt(`0x${keyHash}`).toString(2).padStart(KEY_BITS, '0').slice(0, depth);
+}
+
+/**
+ * The hash of the node at which a key proof ends.
+ * @param {string} keyHash
+ * @param {Uint8Array | null} value
+ * @param {ReturnType<typeof readKeyProof>} proof
+ */
+async function endOfPath(keyHash, value, { end, otherLeaf, siblings }) {
+  const message = 'the path is of another key';
+  checkProven((end === PathEnd.OWN_LEAF) === (value !== null), message);
+  if (value !== null) {
+    return sha256(NodeKind.LEAF, keyHash, await sha256(value));
+  }
+  if (otherLeaf === null) {
+    return ZERO_HASH;
+  }
+  const depth = siblings.length;
+  const takesItsPlace = branchesTo(otherLeaf.keyHash, depth) === branchesTo(keyHash, depth);
+  checkProven(otherLeaf.keyHash !== keyHash && takesItsPlace, message);
+  return sha256(NodeKind.LEAF, otherLeaf.keyHash, otherLeaf.valueHash);
+}
+
+/**
+ * The state root that a key proof leads to. The proof holds if that is the root of a final block.
+ * @param {string} space a contract's name, or empty for the ledger's own keys
+ * @param {Uint8Array} key
+ * @param {Uint8Array | null} value null for a key without one
+ * @param {Uint8Array} proofBytes
+ * @returns {Promise<string>}
+ * @throws {LedgerError} MALFORMED or BAD_PROOF
+ */
+export async function stateRoot(space, key, value, proofBytes) {
+  const proof = ByteReader.whole(proofBytes, readKeyProof);
+  const keyHash = await sha256(tag('state'), sized(U8, utf8(space)), key);
+  const branchesUpwards = [...branchesTo(keyHash, proof.siblings.length)].reverse();
+  let hash = await endOfPath(keyHash, value, proof);
+  for (const [level, sibling] of proof.siblings.entries()) {
+    const children = branchesUpwards[level] === '0' ? [hash, sibling] : [sibling, hash];
+    hash = await sha256(NodeKind.INNER, children);
+  }
+  return hash;
+}
+
+/**
+ * Reads the body of a signed transaction. The validators have checked the signatures that follow it.
+ * @param {Uint8Array} bytes
+ */
+async function readTransaction(bytes) {
+  const input = new ByteReader(bytes);
+  input.expect('version of a transaction', TRANSACTION_VERSION);
+  const body = {
+    chainId: input.hash(),
+    sender: input.hash(),
+    lane: input.uint(U16),
+    sequence: input.bigUint(U64),
+    validUntil: input.bigUint(U64),
+    contract: input.text(),
+    call: input.bytes(U32),
+    resourceLimit: input.bigUint(U64),
+    attachments: input.list(U8, () => input.hash()),
+  };
+  return { id: await transactionId(input.since(0)), ...body };
+}
+
+/**
+ * @param {ByteReader} input
+ * @returns {EncodedRecord}
+ */
+function readRecord(input) {
+  return { contract: input.text(), name: input.text(), data: input.bytes(U16) };
+}
+
+/**
+ * @param {ByteReader} input
+ * @returns {ClaimedOutcome}
+ */
+function readOutcome(input) {
+  switch (input.uint(U8, OutcomeKind.FAILED)) {
+    case OutcomeKind.SUCCEEDED:
+      return { status: 'SUCCEEDED', result: input.bytes(U16) };
+    case OutcomeKind.REVERTED:
+      return { status: 'REVERTED', revert: readRecord(input) };
+    default:
+      return { status: 'FAILED', cause: input.uint(U8) };
+  }
+}
+
+/** @param {ByteReader} input */
+function readReceipt(input) {
+  input.expect('version of a receipt', RECEIPT_VERSION);
+  return {
+    id: input.hash(),
+    height: input.uint(U64),
+    index: input.uint(U32),
+    ...readOutcome(input),
+    resources: input.bigUint(U64),
+    events: input.list(U8, () => readRecord(input)),
+  };
+}
+
+/**
+ * @param {ByteReader} input
+ * @param {Header} block
+ */
+async function checkTransactionClaim(input, block) {
+  const index = input.uint(U32);
+  const bytes = input.bytes(U32);
+  await checkIncluded(input, bytes, { index, size: block.transactionCount, root: block.transactionRoot });
+  return readTransaction(bytes);
+}
+
+/**
+ * @param {ByteReader} input
+ * @param {Header} block
+ */
+async function checkReceiptClaim(input, block) {
+  const bytes = input.bytes(U32);
+  const receipt = ByteReader.whole(bytes, readReceipt);
+  await checkIncluded(input, bytes, { index: receipt.index, size: block.transactionCount, root: block.receiptRoot });
+  return receipt;
+}
+
+/**
+ * @param {ByteReader} input
+ * @param {Header} block
+ * @returns {Promise<ClaimedValue>}
+ */
+async function checkValueClaim(input, block) {
+  const space = input.text();
+  const key = input.bytes(U16);
+  const value = input.flag() ? input.bytes(U32) : null;
+  const startOfProof = input.position;
+  readKeyProof(input); // finds its end
+  const root = await stateRoot(space, key, value, input.since(startOfProof));
+  checkProven(root === block.stateRoot, 'a value is not in the state of the block');
+  return { space, key: toHex(key), value };
+}
+
+/**
+ * Reads the claims of a proof, and checks each against the roots of a block.
+ * @param {ByteReader} input
+ * @param {Header} block known to be final
+ * @returns {Promise<Claims>}
+ */
+export async function checkClaims(input, block) {
+  /** @type {Claims} */
+  const claims = { transactions: [], receipts: [], values: [] };
+  const count = input.uint(U16, MAX_CLAIMS);
+  for (let index = 0; index < count; index++) {
+    const kind = input.uint(U8);
+    if (kind === ClaimKind.TRANSACTION) {
+      claims.transactions.push(await checkTransactionClaim(input, block));
+    } else if (kind === ClaimKind.RECEIPT) {
+      claims.receipts.push(await checkReceiptClaim(input, block));
+    } else {
+      checkProven(kind === ClaimKind.VALUE, 'this client checks claims about transactions, receipts and state');
+      claims.values.push(await checkValueClaim(input, block));
+    }
+  }
+  return claims;
+}

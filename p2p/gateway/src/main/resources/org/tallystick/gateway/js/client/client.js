@@ -1,0 +1,396 @@
+// The client of one gateway. It signs only by schemas that it trusts, and checks proofs itself.
+import { isBuiltInSchema } from './built-in.js';
+import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
+import { Connection, queryString } from './connection.js';
+import { check, checkProven } from './errors.js';
+import { readGenesis, trustAnchor } from './genesis.js';
+import { requireCrypto } from './keys.js';
+import { bindMethods, snapshot } from './objects.js';
+import { verifyProof } from './proofs.js';
+import { signTransaction } from './signing.js';
+import { ResumingStream } from './streams.js';
+import { Lanes, chooseValidUntil, submitUntilFinal } from './submission.js';
+import { decode, decodeCall, encode, encodeCall } from './values.js';
+
+/** @import { EncodedRecord } from './claims.js' */
+/** @import { Caller, QueryParameters } from './connection.js' */
+/** @import { Genesis } from './genesis.js' */
+/** @import { Key, KeyData } from './keys.js' */
+/** @import { Proof, Trust } from './proofs.js' */
+/** @import { SignedTransaction } from './signing.js' */
+/** @import { StreamKind, StreamMessage, StreamOptions } from './streams.js' */
+/** @import { FinalTransaction } from './submission.js' */
+/** @import { ContractRecord, Schema } from './values.js' */
+
+/**
+ * @typedef {object} ConnectOptions
+ * @property {string} [chainId] the ledger that you mean; without it the gateway's word is taken for it
+ * @property {Key | KeyData} [key] to sign in and to make calls
+ * @property {readonly (Key | KeyData)[]} [keys] in place of `key`, for an account that needs several signatures
+ * @property {string} [account] the account that the keys sign for; by default that of the first key
+ * @property {() => number} [now] a clock in Unix milliseconds
+ * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
+ * @property {readonly string[]} [acceptRecoveries] as `verifyProof` takes them, for all proofs of this client
+ */
+
+/**
+ * @typedef {object} ListOptions
+ * @property {string | readonly string[]} [where] conditions such as `value.amount:ge:10`
+ * @property {string | null} [order] a field, with a minus in front for descending order
+ * @property {string} [after] the `next` of the page before
+ * @property {number} [limit] the most rows
+ */
+
+/**
+ * A page of a table or event.
+ * @typedef {object} RowPage
+ * @property {any[]} rows
+ * @property {string} height of the block as of which the rows are read
+ * @property {string} position from which a stream tells the changes
+ * @property {string} [next] absent on the last page
+ */
+
+/**
+ * @typedef {object} TransactionFacts
+ * @property {string} id
+ * @property {'SUCCEEDED' | 'REVERTED' | 'FAILED'} status
+ * @property {string} sender
+ * @property {ContractRecord} call
+ * @property {ContractRecord[]} events
+ * @property {ContractRecord} [revert]
+ */
+
+/** @typedef {Proof & TransactionFacts} ProvenTransaction */
+
+/** The namespace of the ledger's own state, in which a schema stands under `s` and the name of its contract. */
+const LEDGER_SPACE = '';
+
+/**
+ * @param {Connection} connection
+ * @returns {Promise<Map<string, Schema>>} the schemas as the gateway shows them, by name
+ */
+async function fetchContracts(connection) {
+  /** @type {{contracts: Schema[]}} */
+  const { contracts } = await connection.json('/v1/contracts');
+  return new Map(contracts.map((schema) => [schema.contract, schema]));
+}
+
+/**
+ * Connects to a gateway.
+ * @param {string | URL} url with its path prefix if it has one; in a page it may be relative
+ * @param {ConnectOptions} [options]
+ * @returns {Promise<Client>}
+ * @throws {LedgerError} WRONG_CHAIN if the gateway or the checkpoint is of another ledger; or that of a request
+ */
+export async function connect(url, options = {}) {
+  requireCrypto();
+  const { key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = options;
+  const { checkpoint, acceptRecoveries = [] } = options;
+  const { origin, pathname } = new URL(url, globalThis.location?.href);
+  const caller = { origin, url: origin + pathname.replace(/\/+$/, ''), keys: [...keys], account, now, chainId: '' };
+  const connection = new Connection(caller);
+  caller.chainId = options.chainId ?? (await connection.health()).chainId;
+
+  const [{ encoded }, contracts] = await Promise.all([connection.json('/v1/genesis'), fetchContracts(connection)]);
+  const genesis = await readGenesis(fromHex(encoded));
+  check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
+  trustAnchor(genesis, checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
+  return new Client(caller, genesis, contracts, { checkpoint, acceptRecoveries });
+}
+
+/** What `connect` gives. It works through a Proxy, when frozen, and with its methods taken apart. */
+export class Client {
+  #connection;
+  #lanes;
+  #contracts;
+
+  /** @type {Map<string, Schema>} the schemas that are safe to sign with, by name */
+  #trustedSchemas = new Map();
+
+  /**
+   * @param {Caller} caller
+   * @param {Genesis} genesis
+   * @param {Map<string, Schema>} contracts
+   * @param {Trust} trust
+   */
+  constructor(caller, genesis, contracts, trust) {
+    this.origin = caller.origin;
+    this.url = caller.url;
+    this.keys = caller.keys;
+    /** The account that signs in and makes calls; undefined for a client without keys. */
+    this.account = caller.account;
+    this.now = caller.now;
+    this.chainId = caller.chainId;
+    this.genesis = genesis;
+    /** What the proofs of this client start from. It may be replaced. */
+    this.trust = trust;
+    /** @readonly the schemas as the gateway shows them, by name; `schema` gives one that is safe to sign with */
+    this.contracts = contracts;
+
+    this.#connection = new Connection(this, () => this.#trustedSchemas.clear());
+    this.#lanes = new Lanes(genesis.config.lanes);
+    this.#contracts = contracts;
+
+    bindMethods(this, Client.prototype);
+    Object.defineProperties(this, {
+      contracts: { get: () => this.#contracts, enumerable: false }, // so that a frozen client can refresh
+      genesis: { enumerable: false }, // a deep freeze would fail on the bytes in these two
+      trust: { enumerable: false },
+    });
+  }
+
+  /**
+   * What follows `Authorization: Bearer`; valid for at least two more minutes.
+   * @returns {Promise<string>}
+   */
+  token() {
+    return this.#connection.token();
+  }
+
+  /**
+   * The node's health and the id of its ledger. Needs no key.
+   * @returns {Promise<any>}
+   */
+  health() {
+    return this.#connection.health();
+  }
+
+  /**
+   * The gateway's JSON for a path.
+   * @param {string} path such as `/v1/blocks`
+   * @param {QueryParameters} [parameters]
+   * @returns {Promise<any>}
+   */
+  get(path, parameters) {
+    return this.#connection.json(parameters ? path + queryString(parameters) : path);
+  }
+
+  /**
+   * The gateway's bytes for a path, such as a proof file or a piece of an attachment.
+   * @param {string} path
+   * @returns {Promise<Uint8Array<ArrayBuffer>>}
+   */
+  bytes(path) {
+    return this.#connection.bytes(path);
+  }
+
+  /**
+   * The answer of the host's WebApplication to an operation.
+   * @param {string} operation
+   * @param {object} [fields]
+   * @returns {Promise<any>}
+   */
+  app(operation, fields = {}) {
+    return this.#connection.json(`/app/${operation}`, fields);
+  }
+
+  /**
+   * Reads `contracts` again, which the calls of a new version need.
+   * @returns {Promise<void>}
+   */
+  async refresh() {
+    this.#contracts = await fetchContracts(this.#connection);
+  }
+
+  /**
+   * A schema that is safe to sign with: part of the genesis, built in, or proven.
+   * The labels of a built-in one are the gateway's.
+   * @param {string} contract
+   * @returns {Promise<Schema>}
+   * @throws {LedgerError} UNKNOWN_CONTRACT, or that of a proof
+   */
+  async schema(contract) {
+    if (!this.#contracts.has(contract)) {
+      await this.refresh();
+    }
+    const shown = this.#contracts.get(contract);
+    const known = [...this.#contracts.keys()].join(', ');
+    check(shown, `there is no contract ${contract}; there are ${known}`, 'UNKNOWN_CONTRACT');
+    let trusted = this.#trustedSchemas.get(contract);
+    if (trusted === undefined || trusted.version !== (shown.version ?? 0)) {
+      trusted = await this.#establishSchema(contract, shown);
+      this.#trustedSchemas.set(contract, trusted);
+    }
+    return trusted;
+  }
+
+  /**
+   * @param {string} contract
+   * @param {Schema} shown by the gateway
+   * @returns {Promise<Schema>}
+   */
+  async #establishSchema(contract, shown) {
+    const founded = this.genesis.contracts.find(({ name, version }) => name === contract && version === shown.version);
+    if (founded?.schema) {
+      return JSON.parse(founded.schema);
+    }
+    if (await isBuiltInSchema(contract, shown)) {
+      return shown;
+    }
+    const { value } = await this.#proveValue(`schemas/${contract}`, LEDGER_SPACE, toHex(utf8(`s${contract}`)));
+    checkProven(value, `the ledger has no schema of ${contract}`);
+    return JSON.parse(fromUtf8(value));
+  }
+
+  /**
+   * Signs a call once, submits it, and waits until it is final.
+   * @param {string} contract
+   * @param {string} name of the call
+   * @param {object} [fields] copied at once, so that a later change does not count
+   * @returns {Promise<FinalTransaction>} one that has succeeded
+   * @throws {LedgerError} the contract's reason if the call reverts; a rejection; or INDETERMINATE, as `submit` does
+   */
+  async call(contract, name, fields = {}) {
+    check(this.keys.length > 0, 'connect with a key to make calls', 'NO_KEY');
+    const values = snapshot(fields, name);
+    const call = encodeCall(await this.schema(contract), name, values);
+    return this.#lanes.inFreeLane(async (lane) => {
+      const next = await this.get(`/v1/accounts/${this.account}/lanes/${lane}`);
+      const body = {
+        chainId: this.chainId,
+        sender: this.account,
+        lane: next.lane,
+        sequence: next.sequence,
+        validUntil: chooseValidUntil(next.validUntil, this.now()),
+        contract,
+        call,
+        resourceLimit: next.resourceLimit,
+      };
+      return submitUntilFinal(this.#connection, await signTransaction(body, this.keys), { isNew: true });
+    });
+  }
+
+  /**
+   * Sends the same signed transaction until it is final, for at most 150 seconds.
+   * @param {SignedTransaction} transaction
+   * @returns {Promise<FinalTransaction>} one that has succeeded
+   * @throws {LedgerError} the contract's reason if the call reverts. INDETERMINATE has the `transaction`, which may be or
+   *   become final: submit it again rather than sign another.
+   */
+  submit(transaction) {
+    return submitUntilFinal(this.#connection, transaction, { isNew: false });
+  }
+
+  /**
+   * The gateway's answer to a query.
+   * @param {string} contract
+   * @param {string} name of the query
+   * @param {object} [fields]
+   * @returns {Promise<any>} undefined for an absent value
+   */
+  async query(contract, name, fields = {}) {
+    const answer = await this.#connection.json(`/v1/contracts/${contract}/queries/${name}`, snapshot(fields, name));
+    return answer.value;
+  }
+
+  /**
+   * Lists the rows of a table, or the events of one kind.
+   * @param {string} contract
+   * @param {string} name of the table or event
+   * @param {ListOptions} [options]
+   * @returns {Promise<RowPage>}
+   */
+  list(contract, name, options) {
+    return this.get(`/v1/contracts/${contract}/rows/${name}`, options);
+  }
+
+  /**
+   * Yields the messages of a stream, each once, and reconnects automatically. Where it cannot keep a connection, it polls.
+   * @param {StreamKind} kind
+   * @param {StreamOptions} [options]
+   * @returns {AsyncGenerator<StreamMessage>}
+   * @throws {LedgerError} LOST_HISTORY if the ledger has other blocks than those before the position; BEHIND if it lacks them
+   */
+  stream(kind, options = {}) {
+    return new ResumingStream(this.#connection, kind, options).messages();
+  }
+
+  /** @param {string} path below `/v1/proofs` */
+  async #prove(path) {
+    const { epoch } = trustAnchor(this.genesis, this.trust.checkpoint).config;
+    const file = await this.bytes(`/v1/proofs/${path}${epoch > 0 ? `?since=${epoch}` : ''}`);
+    return verifyProof(this.genesis, file, this.trust);
+  }
+
+  /**
+   * @param {string} path below `/v1/proofs`
+   * @param {string} space
+   * @param {string} key in hexadecimal
+   */
+  async #proveValue(path, space, key) {
+    const proof = await this.#prove(path);
+    const claim = proof.values.find((claimed) => claimed.space === space && claimed.key === key);
+    checkProven(claim, 'the proof is of another key');
+    return { ...proof, value: claim.value };
+  }
+
+  /**
+   * Checks that the block at a height is final.
+   * @param {number | string} height
+   * @returns {Promise<Proof>}
+   * @throws {LedgerError} as `verifyProof` does
+   */
+  async proveBlock(height) {
+    const proof = await this.#prove(`blocks/${height}`);
+    checkProven(proof.height === String(height), 'the proof is of another block');
+    return proof;
+  }
+
+  /**
+   * Checks that a transaction is final, and reads it from the proof. It may have reverted: look at its `status`.
+   * @param {string} id
+   * @returns {Promise<ProvenTransaction>}
+   * @throws {LedgerError} as `verifyProof` does
+   */
+  async proveTransaction(id) {
+    const proof = await this.#prove(`transactions/${id}`);
+    const transaction = proof.transactions.find((claimed) => claimed.id === id);
+    const receipt = proof.receipts.find((claimed) => claimed.id === id);
+    checkProven(transaction && receipt, 'the proof is of another transaction');
+    return {
+      ...proof,
+      id,
+      status: receipt.status,
+      sender: transaction.sender,
+      call: await this.#decodeRecord({ contract: transaction.contract, name: '', data: transaction.call }),
+      events: await Promise.all(receipt.events.map((event) => this.#decodeRecord(event))),
+      revert: receipt.revert && (await this.#decodeRecord(receipt.revert)),
+    };
+  }
+
+  /**
+   * @param {EncodedRecord} record without a name for a call, whose bytes begin with its name
+   * @returns {Promise<ContractRecord>} with its bytes as `encoded` if no schema describes them
+   */
+  async #decodeRecord({ contract, name, data }) {
+    const undescribed = { contract, name, encoded: toHex(data) };
+    if (!this.#contracts.has(contract)) {
+      return undescribed;
+    }
+    const schema = await this.schema(contract);
+    try {
+      return name ? { contract, name, value: decode(schema, { type: name }, data) } : decodeCall(schema, data);
+    } catch {
+      return undescribed;
+    }
+  }
+
+  /**
+   * Checks the value of a key in a table. It held at the proof's `time`, which a gateway can choose.
+   * @param {string} contract
+   * @param {string} tableName
+   * @param {unknown} key
+   * @returns {Promise<Proof & {value: any}>} `value` is null if the key has none
+   * @throws {LedgerError} as `verifyProof` does
+   */
+  async proveRow(contract, tableName, key) {
+    const wanted = snapshot(key, 'key');
+    const schema = await this.schema(contract);
+    const table = schema.tables.find(({ name }) => name === tableName);
+    check(table, `${contract} has the tables ${schema.tables.map(({ name }) => name).join(', ')}`);
+    const tableNumber = schema.tables.indexOf(table) + 1; // table 0 belongs to the library
+    const stateKey = toHex(join(tableNumber, encode(schema, table.key, wanted, 'key')));
+    const proof = await this.#proveValue(`state/${contract}/${stateKey}`, contract, stateKey);
+    return { ...proof, value: proof.value && decode(schema, table.value, proof.value) };
+  }
+}

@@ -1,0 +1,264 @@
+// HTTP requests to a gateway: signing in, telling its problems from a proxy's pages, and waiting for a node that is behind.
+import { U64, sizedText, tag, uint } from './bytes.js';
+import { LedgerError } from './errors.js';
+import { signWithAll } from './keys.js';
+
+/** @import { Key, KeyData } from './keys.js' */
+
+/**
+ * Who calls which gateway. A connection reads these members at each request.
+ * @typedef {object} Caller
+ * @property {string} url of the gateway, without a slash at the end
+ * @property {string} origin of that URL
+ * @property {string} chainId
+ * @property {readonly (Key | KeyData)[]} keys empty for a caller that does not sign in
+ * @property {string} account for which the keys sign
+ * @property {() => number} now a clock in Unix milliseconds
+ */
+
+/** @typedef {string | number | bigint | boolean | null | undefined} QueryValue */
+/** @typedef {Record<string, QueryValue | readonly QueryValue[]>} QueryParameters */
+
+const REQUEST_TIMEOUT_MILLIS = 45_000;
+
+/** How long a request is repeated at nodes that lack a block which this client has seen. */
+const BEHIND_PATIENCE_MILLIS = 10_000;
+const BEHIND_RETRY_MILLIS = 200;
+
+const TOKEN_LIFETIME_MILLIS = 300_000;
+
+/** A token with less time left is replaced. */
+const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
+
+const REQUEST_TIMEOUT = 408;
+const TOO_MANY_REQUESTS = 429;
+
+/**
+ * Waits for a time, or until a signal aborts.
+ * @param {number} millis
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<void>}
+ */
+export function pause(millis, signal) {
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', end);
+      resolve();
+    };
+    const timer = setTimeout(end, signal?.aborted ? 0 : millis);
+    signal?.addEventListener('abort', end);
+  });
+}
+
+/**
+ * Whether the same request may succeed later.
+ * @param {LedgerError} error
+ */
+export function isTransient({ reason, status = 0 }) {
+  return reason === 'UNREACHABLE' || status === TOO_MANY_REQUESTS || status >= 500;
+}
+
+/**
+ * The error for an answer that a proxy, a sign-in page or another server gave in the gateway's place.
+ * @param {Response} response
+ */
+export function notFromGateway({ status, type, url }) {
+  const isRedirect = type === 'opaqueredirect' || (status >= 300 && status < 400);
+  const isRefusal = status >= 400 && status < 500 && status !== REQUEST_TIMEOUT && status !== TOO_MANY_REQUESTS;
+  const message = `${isRedirect ? 'a redirect' : `status ${status}`} for ${url} is not from a gateway`;
+  return new LedgerError(isRedirect || isRefusal ? 'PROXY_REJECTED' : 'UNREACHABLE', message, { status });
+}
+
+/**
+ * The query of a URL, with its question mark. A list repeats its name, and an absent value is left out.
+ * @param {QueryParameters} parameters
+ */
+export function queryString(parameters) {
+  const query = new URLSearchParams();
+  for (const [name, values] of Object.entries(parameters)) {
+    for (const value of [values ?? []].flat()) {
+      query.append(name, String(value));
+    }
+  }
+  return `?${query}`;
+}
+
+/** @param {object} value */
+function toJson(value) {
+  return JSON.stringify(value, (_, member) => (typeof member === 'bigint' ? String(member) : member));
+}
+
+/** The requests of one caller. It remembers the highest block that it has seen, so that no answer is older. */
+export class Connection {
+  #caller;
+  #onLostBlocks;
+  #token = { text: '', validUntil: 0 };
+
+  /** The highest block that a call or a stream has shown. Nodes that lack it do not answer this connection. */
+  #height = 0;
+
+  /**
+   * @param {Caller} caller
+   * @param {() => void} [onLostBlocks] called when blocks that the caller has seen may be gone
+   */
+  constructor(caller, onLostBlocks = () => {}) {
+    this.#caller = caller;
+    this.#onLostBlocks = onLostBlocks;
+  }
+
+  get origin() {
+    return this.#caller.origin;
+  }
+
+  /**
+   * The caller's signed statement, as it follows `Authorization: Bearer`.
+   * @returns {Promise<string>}
+   */
+  async token() {
+    const { chainId, origin, account, keys, now } = this.#caller;
+    if (this.#token.validUntil - now() < MIN_TOKEN_LIFETIME_MILLIS) {
+      const validUntil = now() + TOKEN_LIFETIME_MILLIS;
+      const message = [tag('read1'), chainId, sizedText(origin), account, uint(U64, validUntil)];
+      const signatures = await signWithAll(keys, message);
+      const withoutSchemes = signatures.flatMap((signature) => signature.split(':').slice(1));
+      this.#token = { text: [account, validUntil, ...withoutSchemes].join('.'), validUntil };
+    }
+    return this.#token.text;
+  }
+
+  /**
+   * Notes that the ledger has a block.
+   * @param {string | undefined} height
+   */
+  sawBlock(height) {
+    this.#height = Math.max(this.#height, Number(height) || 0);
+  }
+
+  /**
+   * Notes an error that goes to the caller. If it says that blocks are lost, forgets what was learnt from them.
+   * @param {LedgerError} error
+   */
+  gaveUp(error) {
+    if (error.reason === 'BEHIND' || error.reason === 'LOST_HISTORY') {
+      this.#height = 0;
+      this.#onLostBlocks();
+    }
+  }
+
+  /**
+   * Turns a failure of the network into UNREACHABLE.
+   * @template T
+   * @param {Promise<T>} transfer
+   * @returns {Promise<T>}
+   */
+  orUnreachable(transfer) {
+    return transfer.catch((cause) => {
+      throw new LedgerError('UNREACHABLE', `${this.#caller.url} does not answer`, { cause });
+    });
+  }
+
+  /** The error for a gateway that has sent no bytes in time. */
+  silence() {
+    return new LedgerError('UNREACHABLE', `${this.#caller.url} has sent nothing`, { silent: true });
+  }
+
+  /**
+   * Follows no redirect: that would turn a POST into a GET, and the token is for this origin.
+   * @param {string} path
+   * @param {RequestInit} options
+   */
+  #send(path, options) {
+    return this.orUnreachable(fetch(this.#caller.url + path, { ...options, cache: 'no-store', redirect: 'manual' }));
+  }
+
+  /**
+   * Makes one request, which is a POST if it has a body.
+   * @param {string} path
+   * @param {string | undefined} body
+   * @param {AbortSignal} signal
+   * @returns {Promise<Response>} a successful one
+   * @throws {LedgerError} the gateway's problem, PROXY_REJECTED or UNREACHABLE
+   */
+  async requestOnce(path, body, signal) {
+    /** @type {Record<string, string>} */
+    const headers = {};
+    if (body) {
+      headers['content-type'] = 'application/json';
+    }
+    if (this.#caller.keys.length > 0) {
+      headers.authorization = `Bearer ${await this.token()}`;
+    }
+    if (this.#height > 0) {
+      headers['ledger-min-height'] = String(this.#height);
+    }
+    const response = await this.#send(path, { method: body ? 'POST' : 'GET', headers, body, signal });
+    const contentType = response.headers.get('content-type') ?? '';
+    if (response.ok && !contentType.startsWith('text/html')) {
+      return response;
+    }
+    const problem = await response.json().catch(() => null);
+    if (!contentType.startsWith('application/problem+json') || !problem?.reason) {
+      throw notFromGateway(response);
+    }
+    throw new LedgerError(problem.reason, problem.detail, { status: response.status, revert: problem.revert });
+  }
+
+  /**
+   * Repeats a request while the node is behind: it catches up, or the load balancer picks another.
+   * @param {string} path
+   * @param {object} [content]
+   */
+  async #request(path, content) {
+    const body = content && toJson(content);
+    const deadline = Date.now() + BEHIND_PATIENCE_MILLIS;
+    for (;;) {
+      try {
+        return await this.requestOnce(path, body, AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS));
+      } catch (thrown) {
+        const error = /** @type {LedgerError} */ (thrown);
+        if (error.reason !== 'BEHIND' || Date.now() >= deadline) {
+          this.gaveUp(error);
+          throw error;
+        }
+      }
+      await pause(BEHIND_RETRY_MILLIS);
+    }
+  }
+
+  /**
+   * The gateway's JSON for a path.
+   * @param {string} path
+   * @param {object} [content] makes the request a POST
+   * @returns {Promise<any>}
+   */
+  async json(path, content) {
+    const response = await this.#request(path, content);
+    return this.orUnreachable(response.json());
+  }
+
+  /**
+   * The gateway's bytes for a path.
+   * @param {string} path
+   */
+  async bytes(path) {
+    const response = await this.#request(path);
+    return new Uint8Array(await this.orUnreachable(response.arrayBuffer()));
+  }
+
+  /**
+   * The node's report on its health, which it also gives while it is unhealthy. Needs no token.
+   * @returns {Promise<any>}
+   */
+  async health() {
+    const response = await this.#send('/health/live', { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS) });
+    const report = await response.json().catch(() => null);
+    if (report?.chainId) {
+      return report;
+    }
+    if (report?.reason) {
+      throw new LedgerError(report.reason, report.detail, { status: response.status });
+    }
+    throw notFromGateway(response);
+  }
+}

@@ -1,0 +1,99 @@
+// The client's error, and text that is safe to print.
+
+/** @import { Recovery } from './finality.js' */
+/** @import { SignedTransaction } from './signing.js' */
+/** @import { ContractRecord } from './values.js' */
+
+/** Controls, format characters such as direction overrides, unusual spaces, blank letters, and private code points. */
+const HIDDEN = new RegExp(
+  // eslint-disable-next-line no-misleading-character-class -- each character is meant on its own
+  '(?![ \\u00a0\\u202f])[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Z}\\u034f\\u115f\\u1160\\u17b4\\u17b5\\u2800\\u3164\\uffa0]',
+  'gu',
+);
+
+/** @param {string} unit one UTF-16 code unit */
+function jsonEscape(unit) {
+  return `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}
+
+/**
+ * Makes text from the ledger or a gateway safe for a terminal, a log or a page, as Java's `SafeText.line` does.
+ * @param {string} text
+ * @returns {string} one line, in which each character that does not show as itself has become its JSON escape
+ */
+export function safeText(text) {
+  return String(text).replace(HIDDEN, (hidden) => hidden.split('').map(jsonEscape).join(''));
+}
+
+/**
+ * @typedef {object} ErrorDetails
+ * @property {unknown} [cause]
+ * @property {number} [status]
+ * @property {ContractRecord} [revert]
+ * @property {string} [id]
+ * @property {SignedTransaction} [transaction]
+ * @property {Recovery} [recovery]
+ * @property {boolean} [silent]
+ */
+
+/** Why something failed. Its `reason` and `message` are safe to print. */
+export class LedgerError extends Error {
+  /**
+   * @param {string} reason a constant, such as BAD_PROOF or the name of a contract's reason
+   * @param {string} [message]
+   * @param {ErrorDetails} [details] become members of the error
+   */
+  constructor(reason, message, details = {}) {
+    super(safeText(message ?? ''));
+    Object.assign(this, details);
+    this.name = 'LedgerError';
+    /** A constant, such as BAD_PROOF or the name of a contract's reason. */
+    this.reason = safeText(reason);
+
+    // These statements only declare the types of the details, so that an absent detail is no member.
+    /** @type {number | undefined} the HTTP status, if a server has answered */
+    this.status;
+    /** @type {ContractRecord | undefined} the contract's reason with its values, if a call or query has reverted */
+    this.revert;
+    /** @type {string | undefined} the id of a transaction that has reverted or failed, or whose outcome is unknown */
+    this.id;
+    /** @type {SignedTransaction | undefined} for INDETERMINATE: the transaction to submit again */
+    this.transaction;
+    /** @type {Recovery | undefined} for RECOVERY_NOT_ACCEPTED: the recovery that the proof depends on */
+    this.recovery;
+    /** @type {boolean | undefined} whether a stream has ended because no bytes arrived in time */
+    this.silent;
+  }
+
+  /**
+   * The error as plain data. Send this to a worker or a store: structuredClone drops the reason of any Error.
+   * @returns {{name: string, reason: string, message: string} & Omit<ErrorDetails, 'cause'>}
+   */
+  toJSON() {
+    const { cause, ...members } = this;
+    return { ...members, name: this.name, reason: this.reason, message: this.message };
+  }
+}
+
+/**
+ * Throws a LedgerError unless a condition holds.
+ * @param {unknown} condition
+ * @param {string} message
+ * @param {string} [reason]
+ * @returns {asserts condition}
+ */
+export function check(condition, message, reason = 'MALFORMED') {
+  if (!condition) {
+    throw new LedgerError(reason, message);
+  }
+}
+
+/**
+ * Throws BAD_PROOF unless a condition holds.
+ * @param {unknown} condition
+ * @param {string} message
+ * @returns {asserts condition}
+ */
+export function checkProven(condition, message) {
+  check(condition, message, 'BAD_PROOF');
+}

@@ -1,0 +1,227 @@
+// Reads what a verifier trusts: a genesis or a checkpoint, each with the configuration of its epoch.
+import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, fromUtf8, join, sha256, tag, uint } from './bytes.js';
+import { check } from './errors.js';
+import { instantText } from './values.js';
+
+/** @typedef {{name: string, key: string, node: string}} Validator `key` signs votes, `node` identifies its node */
+/** @typedef {{name: string, account: string, key: string}} Governor `key` signs recoveries */
+
+/**
+ * @typedef {object} Governance
+ * @property {Governor[]} governors empty for a ledger without governance, which has none of the other members
+ * @property {number} [threshold] the approvals that a decision needs
+ * @property {number} [recoveryThreshold] the signatures that a recovery needs
+ * @property {number} [delayMs] how long an approved decision waits
+ */
+
+/**
+ * The configuration of an epoch. `lanes` is the parameter max_lanes, and `bytes` is the encoding that headers hash.
+ * @typedef {{epoch: number, validators: Validator[], lanes: number, bytes: Uint8Array} & Governance} Config
+ */
+
+/**
+ * @typedef {object} Genesis
+ * @property {string} chainId the hash of the genesis
+ * @property {string} network its name for people
+ * @property {string} time
+ * @property {string} engine the name of the consensus engine
+ * @property {{name: string, version: number, schema: string}[]} contracts a built-in one has an empty schema
+ * @property {Config} config
+ */
+
+/**
+ * A final block and the configuration of its epoch, which a verifier trusts in place of the genesis.
+ * @typedef {{chainId: string, height: number, block: string, config: Config}} Checkpoint
+ */
+
+/**
+ * A part of a configuration, with its encoding.
+ * @template T
+ * @typedef {{value: T, bytes: Uint8Array}} Encoded
+ */
+
+/** Of validator sets, parameters, governors and checkpoints alike. */
+const VERSION = 1;
+const GOVERNED_GENESIS_VERSION = 2;
+const MAX_NAME_BYTES = 64;
+
+/** The names that validators and governors can have; none passes for several in a list. */
+const WORD = '[A-Za-z0-9\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u017F]+';
+const MEMBER_NAME = new RegExp(`^'?${WORD}(?:(?:[ ._'-]| ')${WORD})*$`);
+
+/** @param {string[]} values */
+function areDistinct(values) {
+  return new Set(values).size === values.length;
+}
+
+/** @param {{name: string, key: string}[]} members validators or governors */
+function checkMembers(members) {
+  check(members.length > 0 && members.every(({ name }) => MEMBER_NAME.test(name)), 'a name is missing or malformed');
+  check(areDistinct(members.map(({ name }) => name.toLowerCase())), 'a name stands twice');
+  check(areDistinct(members.map(({ key }) => key)), 'a key stands twice');
+}
+
+/**
+ * @param {ByteReader} input
+ * @returns {Encoded<{epoch: number, validators: Validator[]}>}
+ */
+function readValidatorSet(input) {
+  const start = input.position;
+  input.expect('version of the validator set', VERSION);
+  const epoch = input.uint(U64);
+  const validators = input.list(U16, () => ({ name: input.text(MAX_NAME_BYTES), key: input.key(), node: input.key() }));
+  checkMembers(validators);
+  return { value: { epoch, validators }, bytes: input.since(start) };
+}
+
+/**
+ * @param {ByteReader} input
+ * @returns {Encoded<{lanes: number}>}
+ */
+function readParameters(input) {
+  const start = input.position;
+  input.expect('version of the parameters', VERSION);
+  input.skip('protocol', U32);
+  input.skip('max_block_bytes', U32);
+  input.skip('max_block_transactions', U32);
+  input.skip('max_transaction_bytes', U32);
+  input.skip('max_transaction_lifetime_ms', U64);
+  input.skip('max_resource_limit', U64);
+  const lanes = input.uint(U32);
+  input.skip('view_timeout_ms', U32);
+  input.skip('max_view_timeout_ms', U32);
+  input.skip('heartbeat_ms', U32);
+  input.skip('engine_settings', input.uint(U16));
+  return { value: { lanes }, bytes: input.since(start) };
+}
+
+/**
+ * @param {ByteReader} input
+ * @returns {Encoded<Governance>}
+ */
+function readGovernance(input) {
+  const start = input.position;
+  input.expect('version of the governors', VERSION);
+  const governors = input.list(U8, () => ({
+    name: input.text(MAX_NAME_BYTES),
+    account: input.hash(),
+    key: input.key(),
+  }));
+  checkMembers(governors);
+  const value = { governors, threshold: input.uint(U8), recoveryThreshold: input.uint(U8), delayMs: input.uint(U64) };
+  return { value, bytes: input.since(start) };
+}
+
+/**
+ * Puts a configuration together. A genesis has the same parts, with other fields between them.
+ * @param {ReturnType<typeof readValidatorSet>} validatorSet
+ * @param {ReturnType<typeof readParameters>} parameters
+ * @param {Encoded<Governance> | null} governance
+ * @returns {Config}
+ */
+function configOf(validatorSet, parameters, governance) {
+  const governedFlag = governance ? 1 : 0;
+  return {
+    ...validatorSet.value,
+    ...parameters.value,
+    ...(governance?.value ?? { governors: [] }),
+    bytes: join(validatorSet.bytes, parameters.bytes, governedFlag, governance?.bytes ?? []),
+  };
+}
+
+/**
+ * Reads the configuration of an epoch.
+ * @param {ByteReader} input
+ * @returns {Config}
+ */
+export function readConfig(input) {
+  const validatorSet = readValidatorSet(input);
+  const parameters = readParameters(input);
+  const governance = input.flag() ? readGovernance(input) : null;
+  return configOf(validatorSet, parameters, governance);
+}
+
+/**
+ * The hash by which a header names a configuration.
+ * @param {Config} config
+ */
+export function configHash(config) {
+  return sha256(tag('conf'), config.bytes);
+}
+
+/** @param {ByteReader} input */
+function skipNodes(input) {
+  input.list(U32, () => input.key());
+}
+
+/** @param {ByteReader} input */
+function skipAccount(input) {
+  input.skip('the id of an account', HASH_SIZE);
+  input.skip('the version of an account record', U8);
+  input.list(U8, () => input.key()); // the keys of the account
+  input.skip('the threshold of an account', U8);
+  input.skip('the delegates of an account', input.uint(U8) * HASH_SIZE);
+}
+
+/**
+ * Reads a genesis. Its `chainId` is the hash of the bytes: compare it with one that you trust.
+ * @param {Uint8Array} bytes
+ * @returns {Promise<Genesis>}
+ * @throws {LedgerError} MALFORMED
+ */
+export async function readGenesis(bytes) {
+  const chainId = await sha256(tag('chain'), bytes);
+  return ByteReader.whole(bytes, (input) => {
+    const version = input.uint(U16, GOVERNED_GENESIS_VERSION);
+    const network = input.text();
+    const time = instantText(input.bigUint(U64));
+    const engine = input.text();
+    const validatorSet = readValidatorSet(input);
+    input.skip('open network', U8);
+    skipNodes(input);
+    const parameters = readParameters(input);
+    const contracts = input.list(U32, () => ({
+      name: input.text(),
+      version: input.uint(U32),
+      schema: fromUtf8(input.bytes(U32)),
+    }));
+    input.list(U32, () => skipAccount(input));
+    const governance = version === GOVERNED_GENESIS_VERSION ? readGovernance(input) : null;
+    return { chainId, network, time, engine, contracts, config: configOf(validatorSet, parameters, governance) };
+  });
+}
+
+/**
+ * Reads a checkpoint.
+ * @param {Uint8Array} bytes from `tallystick checkpoint`, or the `checkpoint` of a verified proof
+ * @returns {Checkpoint}
+ * @throws {LedgerError} MALFORMED
+ */
+export function readCheckpoint(bytes) {
+  return ByteReader.whole(bytes, (input) => {
+    input.expect('mark of a checkpoint', tag('check'));
+    input.expect('version of a checkpoint', VERSION);
+    return { chainId: input.hash(), height: input.uint(U64), block: input.hash(), config: readConfig(input) };
+  });
+}
+
+/**
+ * @param {Checkpoint} checkpoint
+ * @returns {Uint8Array}
+ */
+export function writeCheckpoint({ chainId, height, block, config }) {
+  return join(tag('check'), VERSION, chainId, uint(U64, height), block, config.bytes);
+}
+
+/**
+ * What verification starts from: the checkpoint if there is one, else the genesis.
+ * @param {Genesis} genesis
+ * @param {Uint8Array} [checkpoint]
+ * @returns {Checkpoint} for the genesis with height 0 and a block hash of zeros
+ * @throws {LedgerError} WRONG_CHAIN for a checkpoint of another ledger
+ */
+export function trustAnchor({ chainId, config }, checkpoint) {
+  const anchor = checkpoint ? readCheckpoint(checkpoint) : { chainId, height: 0, block: ZERO_HASH, config };
+  check(anchor.chainId === chainId, `the checkpoint is of the ledger ${anchor.chainId}`, 'WRONG_CHAIN');
+  return anchor;
+}

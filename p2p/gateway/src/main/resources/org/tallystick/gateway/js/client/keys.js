@@ -1,0 +1,238 @@
+// Ed25519 keys on Web Crypto, their place in a browser's database, and the ids of accounts.
+import { ED25519, KEY_PREFIX, fromHex, join, sha256, sizedText, tag, toHex } from './bytes.js';
+import { LedgerError, check } from './errors.js';
+import { bindMethods } from './objects.js';
+
+/** @import { BytePart } from './bytes.js' */
+
+/**
+ * The data of a Key, which is all that structuredClone, postMessage and IndexedDB keep of it.
+ * @typedef {{secret: CryptoKey, publicKey: string, account: string}} KeyData
+ */
+
+const ALGORITHM = 'Ed25519';
+
+/** What stands before the 32 secret bytes in the PKCS #8 form of an Ed25519 key (RFC 8410). */
+const PKCS8_HEADER = '302e020100300506032b657004220420';
+
+const DATABASE = 'tallystick';
+const KEY_STORE = 'keys';
+const DEFAULT_NAME = 'key';
+
+/** Throws UNSUPPORTED where nothing can be signed or hashed. */
+export function requireCrypto() {
+  check(globalThis.crypto?.subtle, 'there is no Web Crypto here: use HTTPS or loopback, or Node 20', 'UNSUPPORTED');
+}
+
+/** @param {Uint8Array} bytes */
+function toBase64(bytes) {
+  return btoa(String.fromCharCode(...bytes));
+}
+
+/** @param {string} text */
+function fromBase64(text) {
+  return Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
+}
+
+/** @param {string} text */
+function fromBase64Url(text) {
+  return fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'));
+}
+
+/**
+ * Makes one request of the browser's store of keys. The promise settles when the request is durable.
+ * @template T
+ * @param {(store: IDBObjectStore) => IDBRequest<T>} makeRequest
+ * @returns {Promise<T>}
+ */
+function inKeyStore(makeRequest) {
+  return new Promise((resolve, reject) => {
+    check(globalThis.indexedDB, 'only a browser keeps keys; on a server use toPem and fromPem', 'UNSUPPORTED');
+    const opening = indexedDB.open(DATABASE);
+    opening.onupgradeneeded = () => opening.result.createObjectStore(KEY_STORE);
+    opening.onerror = () => reject(opening.error);
+    opening.onsuccess = () => {
+      const database = opening.result;
+      const transaction = database.transaction(KEY_STORE, 'readwrite', { durability: 'strict' });
+      const request = makeRequest(transaction.objectStore(KEY_STORE));
+      transaction.oncomplete = () => resolve(request.result);
+      transaction.onabort = () => reject(transaction.error);
+      database.close(); // takes effect when the transaction has ended
+    };
+  });
+}
+
+/**
+ * @param {CryptoKey} secret
+ * @param {Uint8Array} publicBytes
+ */
+async function keyOf(secret, publicBytes) {
+  const publicKey = KEY_PREFIX + toHex(publicBytes);
+  return new Key({ secret, publicKey, account: await accountOf(publicKey) });
+}
+
+/** An Ed25519 key. Make one with `generate`, `fromPem`, `fromSeed`, `load` or `from`. */
+export class Key {
+  /** @param {KeyData} data */
+  constructor({ secret, publicKey, account }) {
+    /** The private key, which Web Crypto holds. */
+    this.secret = secret;
+    /** As `ed25519:HEX`. */
+    this.publicKey = publicKey;
+    /** The id of the account that began with this key. */
+    this.account = account;
+    bindMethods(this, Key.prototype);
+  }
+
+  /**
+   * The key that structuredClone, postMessage or IndexedDB has made a plain object of.
+   * @param {KeyData} clone
+   * @returns {Key}
+   * @throws {LedgerError} BAD_KEY if the secret is lost, as it is in JSON
+   */
+  static from(clone) {
+    check(
+      clone.secret?.type === 'private',
+      'expected a Key or its structured clone; JSON cannot hold a key',
+      'BAD_KEY',
+    );
+    return new Key(clone);
+  }
+
+  /**
+   * A new key.
+   * @param {{exportable?: boolean}} [options] only an exportable key can be written with `toPem`
+   * @returns {Promise<Key>}
+   */
+  static async generate({ exportable = false } = {}) {
+    requireCrypto();
+    const pair = await crypto.subtle.generateKey(ALGORITHM, exportable, ['sign', 'verify']);
+    return keyOf(pair.privateKey, new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)));
+  }
+
+  /**
+   * Reads a key as `openssl genpkey -algorithm ed25519` writes it. It cannot be exported again.
+   * @param {string} text
+   * @returns {Promise<Key>}
+   * @throws {LedgerError} BAD_KEY
+   */
+  static async fromPem(text) {
+    requireCrypto();
+    try {
+      const pkcs8 = fromBase64(text.replace(/-----.*?-----|\s/g, ''));
+      // Web Crypto tells the public key only of a private key that can be exported.
+      const exportable = await crypto.subtle.importKey('pkcs8', pkcs8, ALGORITHM, true, ['sign']);
+      const { x: publicKey = '' } = await crypto.subtle.exportKey('jwk', exportable);
+      const secret = await crypto.subtle.importKey('pkcs8', pkcs8, ALGORITHM, false, ['sign']);
+      return await keyOf(secret, fromBase64Url(publicKey));
+    } catch (cause) {
+      throw new LedgerError('BAD_KEY', 'expected an Ed25519 key in PEM, without a passphrase', { cause });
+    }
+  }
+
+  /**
+   * The key that 32 secret bytes stand for, as Java's `PrivateKey.fromSeed`.
+   * @param {Uint8Array} seed
+   * @returns {Promise<Key>}
+   */
+  static fromSeed(seed) {
+    return Key.fromPem(toBase64(join(PKCS8_HEADER, [...seed])));
+  }
+
+  /**
+   * The key that this browser keeps under a name.
+   * @param {string} [name]
+   * @returns {Promise<Key | undefined>}
+   */
+  static async load(name = DEFAULT_NAME) {
+    const stored = await inKeyStore((store) => store.get(name));
+    return stored && Key.from(stored);
+  }
+
+  /**
+   * Removes a key from this browser.
+   * @param {string} [name]
+   * @returns {Promise<void>}
+   */
+  static forget(name = DEFAULT_NAME) {
+    return inKeyStore((store) => store.delete(name));
+  }
+
+  /**
+   * Keeps the key in this browser; fails rather than replace another.
+   * @param {string} [name]
+   * @returns {Promise<unknown>}
+   */
+  save(name = DEFAULT_NAME) {
+    return inKeyStore((store) => store.add({ ...this }, name));
+  }
+
+  /**
+   * The private key as `fromPem` reads it. Fails unless the key was generated as exportable.
+   * @returns {Promise<string>}
+   */
+  async toPem() {
+    const pkcs8 = new Uint8Array(await crypto.subtle.exportKey('pkcs8', this.secret));
+    return `${pemLine('BEGIN')}${toBase64(pkcs8)}\n${pemLine('END')}`;
+  }
+
+  /**
+   * @param {Uint8Array<ArrayBuffer>} message
+   * @returns {Promise<string>} the public key and its signature, as `ed25519:KEY:SIGNATURE`
+   */
+  async sign(message) {
+    const signature = new Uint8Array(await crypto.subtle.sign(ALGORITHM, this.secret, message));
+    return `${this.publicKey}:${toHex(signature)}`;
+  }
+}
+
+/** @param {'BEGIN' | 'END'} boundary */
+function pemLine(boundary) {
+  return `-----${boundary} PRIVATE KEY-----\n`;
+}
+
+/**
+ * Signs one message with several keys.
+ * @param {readonly (Key | KeyData)[]} keys
+ * @param {BytePart} message
+ * @returns {Promise<string[]>} as `Key.sign` gives them, in the order of the keys' bytes, which the ledger demands
+ */
+export async function signWithAll(keys, message) {
+  const signers = keys.map((key) => ('sign' in key ? key : Key.from(key)));
+  const signatures = await Promise.all(signers.map((signer) => signer.sign(join(message))));
+  return signatures.sort();
+}
+
+/** @param {string} publicKey as `ed25519:HEX` */
+function publicBytesOf(publicKey) {
+  return fromHex(publicKey.slice(KEY_PREFIX.length));
+}
+
+/**
+ * @param {string} publicKey as `ed25519:HEX`
+ * @param {Uint8Array} signature
+ * @param {BytePart} message
+ * @returns {Promise<boolean>}
+ */
+export async function isSignedBy(publicKey, signature, message) {
+  const verifier = await crypto.subtle.importKey('raw', publicBytesOf(publicKey), ALGORITHM, false, ['verify']);
+  return crypto.subtle.verify(ALGORITHM, verifier, join(signature), join(message));
+}
+
+/**
+ * The id of the account that began with a public key.
+ * @param {string} publicKey as `ed25519:HEX`
+ * @returns {Promise<string>}
+ */
+export async function accountOf(publicKey) {
+  return sha256(tag('acct'), ED25519, publicBytesOf(publicKey));
+}
+
+/**
+ * The id of the account under which a contract acts, such as that of the governors together.
+ * @param {string} contract
+ * @returns {Promise<string>}
+ */
+export function contractAccount(contract) {
+  return sha256(tag('contr'), sizedText(contract));
+}

@@ -1,0 +1,81 @@
+// Defences against what frameworks do to objects: they wrap them in proxies, freeze them, and change them later.
+import { check } from './errors.js';
+
+/** Deeper than any record of a contract, so only a cycle reaches it. */
+const MAX_DEPTH = 64;
+
+/** The path to a value within a cycle is long; an error shows this many of its characters. */
+const MAX_PATH_SHOWN = 100;
+
+/**
+ * Binds the methods of an object to it, so that they also work through a Proxy, as in Vue, and as callbacks.
+ * @param {object} object
+ * @param {object} prototype has the methods, and no accessors
+ */
+export function bindMethods(object, prototype) {
+  const names = Object.getOwnPropertyNames(prototype).filter((name) => name !== 'constructor');
+  for (const name of names) {
+    const bound = Reflect.get(object, name).bind(object);
+    Object.defineProperty(object, name, { value: bound, writable: true, configurable: true });
+  }
+}
+
+/**
+ * Unlike instanceof, this also knows a Date of another frame or of a test runner's sandbox.
+ * @param {unknown} value
+ * @returns {value is Date}
+ */
+export function isDate(value) {
+  return Object.prototype.toString.call(value) === '[object Date]';
+}
+
+/** @param {[string, PropertyDescriptor]} property */
+function holdsData([name, { get, enumerable, value }]) {
+  return name !== '__proto__' && (get !== undefined || (enumerable && typeof value !== 'function'));
+}
+
+/**
+ * Whether `Object.entries` misses data of an object: of a Map, a FormData, a Promise, or a class with getters.
+ * @param {object} object
+ */
+function hidesData(object) {
+  if (Object.prototype.toString.call(object) !== '[object Object]') {
+    return true;
+  }
+  for (let parent = Object.getPrototypeOf(object); parent; parent = Object.getPrototypeOf(parent)) {
+    if (Object.entries(Object.getOwnPropertyDescriptors(parent)).some(holdsData)) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/**
+ * A plain copy of a value, which a form cannot change while it is signed. structuredClone would reject a Proxy.
+ * @param {any} value
+ * @param {string} path names the value in errors
+ * @param {number} [depth]
+ * @returns {any}
+ * @throws {LedgerError} MALFORMED for what a copy or JSON would lose, since an optional field would then count as absent
+ */
+export function snapshot(value, path, depth = 0) {
+  check(typeof value !== 'function', `${path}: expected a value, not a function or signal`);
+  check(typeof value !== 'number' || Number.isFinite(value), `${path}: expected a whole number`);
+  if (value === null || typeof value !== 'object') {
+    return value;
+  }
+  check(depth < MAX_DEPTH, `${path.slice(0, MAX_PATH_SHOWN)}: expected a value that does not contain itself`);
+  if (isDate(value)) {
+    check(!Number.isNaN(value.getTime()), `${path}: expected a time such as 2026-01-31T09:00:00Z`);
+    return new Date(value);
+  }
+  if (Array.isArray(value)) {
+    return Array.from(value, (item, index) => snapshot(item, `${path}[${index}]`, depth + 1));
+  }
+  if (typeof value.toJSON === 'function') {
+    return snapshot(value.toJSON(), path, depth + 1);
+  }
+  check(!hidesData(value), `${path}: expected a plain object, not a Map, FormData, Promise, ref or class with getters`);
+  const members = Object.entries(value).map(([name, member]) => [name, snapshot(member, `${path}.${name}`, depth + 1)]);
+  return Object.fromEntries(members);
+}

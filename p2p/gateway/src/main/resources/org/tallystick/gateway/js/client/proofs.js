@@ -1,0 +1,187 @@
+// Verifies a proof file, in the steps of "Proof file" in docs/reference/formats.md.
+import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, sha256, tag, toHex } from './bytes.js';
+import { checkClaims, checkIncluded } from './claims.js';
+import { LedgerError, check, checkProven } from './errors.js';
+import { checkCertificate, checkRecovery, isRecovery, readHeader } from './finality.js';
+import { configHash, readConfig, trustAnchor, writeCheckpoint } from './genesis.js';
+import { instantText } from './values.js';
+
+/** @import { Claims } from './claims.js' */
+/** @import { Header, Recovery } from './finality.js' */
+/** @import { Checkpoint, Config, Genesis } from './genesis.js' */
+
+/**
+ * What a verifier trusts besides the genesis.
+ * @typedef {object} Trust
+ * @property {Uint8Array} [checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
+ * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
+ */
+
+/**
+ * @typedef {object} ProvenBlock
+ * @property {string} height of the block that the claims are about
+ * @property {string} hash of that block
+ * @property {string} time of that block
+ * @property {string[]} signers the names of the validators that signed for it, or for a later block
+ * @property {number} validators how many validators their epoch has
+ * @property {Recovery[]} recoveries those that the proof depends on; show them to the user
+ * @property {Uint8Array} checkpoint the newest that is now trusted; keep it for the next proof
+ * @property {Uint8Array} file the proof itself
+ */
+
+/** @typedef {ProvenBlock & Claims} Proof what a verified proof shows */
+
+/**
+ * How far verification has come.
+ * @typedef {object} Epoch
+ * @property {Config} config
+ * @property {number} startsAfter the height of the last block of the epoch before; 0 for the trusted epoch
+ */
+
+const PROOF_VERSION = 1;
+const MAX_EPOCH_CHANGES = 4_096;
+
+/**
+ * Checks that a block is not another one than the trusted block of the same height.
+ * @param {Checkpoint} anchor
+ * @param {number} height
+ * @param {string} hash
+ */
+function checkAgainstAnchor(anchor, height, hash) {
+  const agrees = height !== anchor.height || anchor.block === ZERO_HASH || anchor.block === hash;
+  checkProven(agrees, `block ${height} contradicts the checkpoint`);
+}
+
+/**
+ * Checks that a header is of this ledger and of an epoch.
+ * @param {Header} header
+ * @param {Epoch} epoch
+ * @param {Checkpoint} anchor
+ */
+async function checkBelongs(header, epoch, anchor) {
+  checkProven(header.chainId === anchor.chainId, 'the proof is of another ledger');
+  const isInEpoch = header.configHash === (await configHash(epoch.config)) && header.height > epoch.startsAfter;
+  checkProven(isInEpoch, `block ${header.height} does not follow from what is trusted, epoch ${anchor.config.epoch}`);
+  checkAgainstAnchor(anchor, header.height, header.hash);
+}
+
+/**
+ * Follows the changes of epoch from the trusted one on. The last block of each epoch names the next configuration.
+ * @param {ByteReader} input
+ * @param {Checkpoint} anchor
+ * @returns {Promise<{epoch: Epoch, recoveries: Recovery[]}>} the last epoch, and the recoveries on the way
+ */
+async function followEpochs(input, anchor) {
+  let epoch = { config: anchor.config, startsAfter: 0 };
+  const recoveries = [];
+  const count = input.uint(U16, MAX_EPOCH_CHANGES);
+  for (let step = 0; step < count; step++) {
+    const last = await readHeader(input.bytes(U16));
+    const certificate = input.bytes(U32);
+    const next = readConfig(input);
+    const isBeforeAnchor = epoch.startsAfter === 0 && next.epoch > 0 && next.epoch <= anchor.config.epoch;
+    if (isBeforeAnchor) {
+      continue;
+    }
+    await checkBelongs(last, epoch, anchor);
+    checkProven(
+      last.height >= anchor.height,
+      `the end of an epoch with block ${last.height} contradicts the checkpoint`,
+    );
+    if (isRecovery(last)) {
+      checkAgainstAnchor(anchor, last.height - 1, last.parent);
+      recoveries.push(await checkRecovery(last, certificate, epoch.config, next));
+    } else {
+      await checkCertificate(last, certificate, epoch.config);
+    }
+    const namesNext = last.nextConfigHash === (await configHash(next)) && next.epoch === epoch.config.epoch + 1;
+    checkProven(namesNext, 'a block does not name the next validators');
+    epoch = { config: next, startsAfter: last.height };
+  }
+  return { epoch, recoveries };
+}
+
+/**
+ * Reads the header of an earlier block, and checks that it is in the history of a final one.
+ * @param {ByteReader} input
+ * @param {Header} attested
+ * @param {Checkpoint} anchor
+ */
+async function checkAncestor(input, attested, anchor) {
+  const ancestor = await readHeader(input.bytes(U16));
+  const place = { index: ancestor.height, size: attested.height, root: attested.historyRoot };
+  await checkIncluded(input, ancestor.hash, place);
+  checkAgainstAnchor(anchor, ancestor.height, ancestor.hash);
+  return ancestor;
+}
+
+/**
+ * Checks the checksum, the mark and the version of a proof file.
+ * @param {Uint8Array} file
+ * @returns {Promise<ByteReader>} for the fields between them
+ */
+async function openProof(file) {
+  const content = file.subarray(0, -HASH_SIZE);
+  const checksum = toHex(file.subarray(-HASH_SIZE));
+  checkProven((await sha256(content)) === checksum, 'the file is damaged');
+  const input = new ByteReader(content);
+  input.expect('mark of a proof', tag('proof'));
+  input.expect('version of a proof', PROOF_VERSION);
+  return input;
+}
+
+/**
+ * @param {Checkpoint} anchor
+ * @param {Uint8Array} file
+ * @returns {Promise<Proof>}
+ */
+async function checkProof(anchor, file) {
+  const input = await openProof(file);
+  const { epoch, recoveries } = await followEpochs(input, anchor);
+  const { config } = epoch;
+
+  const attested = await readHeader(input.bytes(U16));
+  await checkBelongs(attested, epoch, anchor);
+  const signers = await checkCertificate(attested, input.bytes(U32), config);
+
+  const subject = input.flag() ? await checkAncestor(input, attested, anchor) : attested;
+  const claims = await checkClaims(input, subject);
+  checkProven(input.isAtEnd, 'bytes are left after the proof');
+
+  const reached = { chainId: anchor.chainId, height: attested.height, block: attested.hash, config };
+  return {
+    height: String(subject.height),
+    hash: subject.hash,
+    time: instantText(subject.timestamp),
+    signers,
+    validators: config.validators.length,
+    recoveries,
+    checkpoint: writeCheckpoint(reached.height > anchor.height ? reached : anchor),
+    ...claims,
+    file,
+  };
+}
+
+/**
+ * Checks a proof file through all changes of validators and governors.
+ * @param {Genesis} genesis from `readGenesis`
+ * @param {Uint8Array} file
+ * @param {Trust} [trust]
+ * @returns {Promise<Proof>}
+ * @throws {LedgerError} BAD_PROOF; RECOVERY_NOT_ACCEPTED, with the `recovery`; or UNSUPPORTED
+ */
+export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries = [] } = {}) {
+  check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
+  const proof = await checkProof(trustAnchor(genesis, checkpoint), file).catch((cause) => {
+    const lacksEd25519 = cause.name === 'NotSupportedError';
+    throw new LedgerError(lacksEd25519 ? 'UNSUPPORTED' : 'BAD_PROOF', cause.message, { cause });
+  });
+  const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
+  if (recovery) {
+    const message =
+      `the proof leads over recovery ${recovery.id} after block ${recovery.height}; ` +
+      'accept it only if the present governors confirm its id';
+    throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
+  }
+  return proof;
+}

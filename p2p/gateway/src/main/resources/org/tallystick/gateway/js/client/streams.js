@@ -1,0 +1,257 @@
+// Follows a stream of server-sent events across lost connections, and polls where no connection can be kept.
+import { isTransient, notFromGateway, pause, queryString } from './connection.js';
+import { LedgerError } from './errors.js';
+
+/** @import { Connection } from './connection.js' */
+
+/**
+ * @typedef {object} StreamOptions
+ * @property {string | number} [from] the last position handled, that of a list, or a height; else the next block
+ * @property {string} [contract] only the messages of this contract
+ * @property {string} [name] only this event or table
+ * @property {AbortSignal} [signal] ends the stream
+ * @property {(connected: boolean, error?: LedgerError) => void} [onConnection]
+ * @property {number} [patience] how long to wait for a node that has not reached the position, in milliseconds
+ */
+
+/** @typedef {'blocks' | 'events' | 'rows'} StreamKind */
+/** @typedef {{data: any, position: string}} StreamMessage */
+
+/**
+ * The fields of a server-sent event. A heartbeat has no `data`, and only a problem has an `event`.
+ * @typedef {{id: string, event?: string, data?: string, retry?: string}} ServerEvent
+ */
+
+/** The streams to one host that keep a connection, in all tabs together. A browser has six connections for HTTP/1.1. */
+const MAX_HELD_CONNECTIONS = 2;
+
+/** How long a stream polls after a proxy has held back its messages or the gateway had no place. */
+const POLLING_PERIOD_MILLIS = 300_000;
+
+/** The gateway answers at once. If a held connection stays silent for this long, a proxy buffers it. */
+const FIRST_BYTES_TIMEOUT_MILLIS = 5_000;
+
+/** Three heartbeats. */
+const SILENCE_TIMEOUT_MILLIS = 15_000;
+
+const MIN_RECONNECT_MILLIS = 500;
+const RECONNECT_JITTER_MILLIS = 1_000;
+const MAX_POLL_INTERVAL_MILLIS = 5_000;
+const DEFAULT_PATIENCE_MILLIS = 60_000;
+
+/**
+ * Takes a lock that all tabs share, unless it is taken. The browser releases it when the tab closes.
+ * @param {LockManager} locks
+ * @param {string} name
+ * @returns {Promise<(() => void) | null>} the function that releases it
+ */
+function tryLock(locks, name) {
+  return new Promise((resolve) => {
+    /** @param {Lock | null} lock */
+    const holdUntilReleased = (lock) => (lock ? new Promise((release) => resolve(() => release(null))) : resolve(null));
+    locks.request(name, { ifAvailable: true }, holdUntilReleased).catch(() => resolve(null));
+  });
+}
+
+/**
+ * Asks for the right to keep a connection to a host. Outside a browser there is no limit.
+ * @param {string} origin
+ * @returns {Promise<(() => void) | null>} the function that gives it back; null when other streams have them all
+ */
+async function holdConnection(origin) {
+  const locks = globalThis.location && globalThis.navigator?.locks;
+  if (!locks) {
+    return () => {};
+  }
+  for (let place = 0; place < MAX_HELD_CONNECTIONS; place++) {
+    const release = await tryLock(locks, `tallystick stream ${place} ${origin}`);
+    if (release) {
+      return release;
+    }
+  }
+  return null;
+}
+
+/**
+ * @template T
+ * @param {Promise<T>} promise
+ * @param {number} millis
+ * @param {Connection} connection
+ * @returns {Promise<T>} rejects with a `silent` error if the promise has not settled in time
+ */
+function within(promise, millis, connection) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(connection.silence()), millis);
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
+/**
+ * @param {string} text lines of the form `name: value`
+ * @returns {ServerEvent}
+ */
+function parseEvent(text) {
+  return Object.fromEntries(text.split('\n').map((line) => line.split(/: (.*)/s)));
+}
+
+/**
+ * The server-sent events of one response.
+ * @param {Connection} connection
+ * @param {string} path
+ * @param {number} firstTimeoutMillis for the response and its first bytes
+ * @param {AbortSignal} [signal]
+ * @returns {AsyncGenerator<ServerEvent>}
+ */
+async function* serverEvents(connection, path, firstTimeoutMillis, signal) {
+  if (signal?.aborted) {
+    return;
+  }
+  const request = new AbortController();
+  const abort = () => request.abort();
+  signal?.addEventListener('abort', abort);
+  try {
+    const response = await within(
+      connection.requestOnce(path, undefined, request.signal),
+      firstTimeoutMillis,
+      connection,
+    );
+    if (!response.body || !response.headers.get('content-type')?.startsWith('text/event-stream')) {
+      throw notFromGateway(response);
+    }
+    const reader = response.body.getReader();
+    const decoder = new TextDecoder();
+    let unfinished = '';
+    for (let timeout = firstTimeoutMillis; ; timeout = SILENCE_TIMEOUT_MILLIS) {
+      const { done, value } = await within(connection.orUnreachable(reader.read()), timeout, connection);
+      if (done) {
+        return;
+      }
+      const events = (unfinished + decoder.decode(value, { stream: true })).split('\n\n');
+      unfinished = events.pop() ?? '';
+      for (const event of events) {
+        if (signal?.aborted) {
+          return;
+        }
+        yield parseEvent(event);
+      }
+    }
+  } finally {
+    signal?.removeEventListener('abort', abort);
+    abort();
+  }
+}
+
+/** One stream, which takes any number of requests. Each starts at the position where the one before has ended. */
+export class ResumingStream {
+  #connection;
+  #kind;
+  #options;
+  #position;
+  #isConnected = false;
+
+  /** Until this time the stream does not try to keep a connection. */
+  #pollUntil = 0;
+
+  /** @type {number | null} since when the node has lacked the block of the position */
+  #behindSince = null;
+
+  #millisToNextRequest = 0;
+
+  /**
+   * @param {Connection} connection
+   * @param {StreamKind} kind
+   * @param {StreamOptions} options
+   */
+  constructor(connection, kind, options) {
+    this.#connection = connection;
+    this.#kind = kind;
+    this.#options = { ...options };
+    this.#position = options.from;
+  }
+
+  /**
+   * Yields each message once, until the signal aborts or a failure is not transient.
+   * @returns {AsyncGenerator<StreamMessage>}
+   */
+  async *messages() {
+    const { signal } = this.#options;
+    while (!signal?.aborted) {
+      // Without a position the stream first polls for one, so that a failed connection skips nothing.
+      const mustPoll = this.#position == null || Date.now() < this.#pollUntil;
+      const release = mustPoll ? null : await holdConnection(this.#connection.origin);
+      const isHeld = release !== null;
+      this.#millisToNextRequest = MIN_RECONNECT_MILLIS + RECONNECT_JITTER_MILLIS * Math.random();
+      try {
+        yield* this.#messagesOfOneRequest(isHeld);
+      } catch (error) {
+        if (signal?.aborted) {
+          return;
+        }
+        this.#recoverOrThrow(/** @type {LedgerError} */ (error), isHeld);
+      } finally {
+        release?.();
+      }
+      await pause(this.#millisToNextRequest, signal);
+    }
+  }
+
+  /**
+   * @param {boolean} isHeld whether the request waits for further messages; otherwise it is a poll
+   * @returns {AsyncGenerator<StreamMessage>}
+   */
+  async *#messagesOfOneRequest(isHeld) {
+    const { contract, name, signal } = this.#options;
+    const asksForPosition = this.#position == null;
+    const query = queryString({ from: this.#position, contract, name, wait: isHeld ? null : false });
+    const timeout = isHeld ? FIRST_BYTES_TIMEOUT_MILLIS : SILENCE_TIMEOUT_MILLIS;
+    const events = serverEvents(this.#connection, `/v1/streams/${this.#kind}${query}`, timeout, signal);
+    for await (const { id, event: isProblem, data, retry } of events) {
+      const content = data && JSON.parse(data);
+      if (isProblem && content.reason === 'EXPIRED') {
+        return; // the next request has a new token
+      }
+      if (isProblem) {
+        throw new LedgerError(content.reason, content.detail, { status: content.status });
+      }
+      this.#noteProgress(id);
+      if (retry) {
+        this.#millisToNextRequest = asksForPosition ? 0 : Math.min(Number(retry), MAX_POLL_INTERVAL_MILLIS);
+      }
+      if (content) {
+        this.#connection.sawBlock(content.height);
+        yield { data: content, position: id };
+      }
+    }
+  }
+
+  /** @param {string | undefined} position */
+  #noteProgress(position) {
+    if (!this.#isConnected) {
+      this.#options.onConnection?.(true);
+    }
+    this.#isConnected = true;
+    this.#behindSince = null;
+    this.#position = position ?? this.#position;
+  }
+
+  /**
+   * @param {LedgerError} error of a request
+   * @param {boolean} wasHeld whether that request tried to keep its connection
+   */
+  #recoverOrThrow(error, wasHeld) {
+    this.#isConnected = false;
+    this.#options.onConnection?.(false, error);
+    if (wasHeld && (error.silent || error.reason === 'BUSY')) {
+      this.#pollUntil = Date.now() + POLLING_PERIOD_MILLIS;
+    }
+    if (!isTransient(error) || (error.reason === 'BEHIND' && this.#hasWaitedTooLongForNode())) {
+      this.#connection.gaveUp(error);
+      throw error;
+    }
+  }
+
+  #hasWaitedTooLongForNode() {
+    this.#behindSince ??= Date.now();
+    return Date.now() - this.#behindSince >= (this.#options.patience ?? DEFAULT_PATIENCE_MILLIS);
+  }
+}

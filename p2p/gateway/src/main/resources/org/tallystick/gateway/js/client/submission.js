@@ -1,0 +1,139 @@
+// Brings a signed transaction to a known outcome, without ever letting it happen twice.
+import { isTransient, pause } from './connection.js';
+import { LedgerError, check } from './errors.js';
+
+/** @import { Connection } from './connection.js' */
+/** @import { SignedTransaction } from './signing.js' */
+/** @import { ContractRecord } from './values.js' */
+
+/**
+ * What a final transaction did, in the gateway's words.
+ * @typedef {object} Receipt
+ * @property {string} height of its block
+ * @property {string} time of its block
+ * @property {string} sender
+ * @property {ContractRecord} call
+ * @property {ContractRecord[]} events
+ * @property {any} [result] the answer of a call that succeeded
+ * @property {ContractRecord} [revert] the reason of a call that reverted
+ */
+
+/** @typedef {{id: string, status: string, receipt: Receipt}} FinalTransaction */
+
+const SUBMIT_PATIENCE_MILLIS = 150_000;
+const SUBMIT_RETRY_MILLIS = 1_000;
+const MAX_CONCURRENT_CALLS = 64;
+const FREE_LANE_POLL_MILLIS = 20;
+
+/** Without this limit a gateway could keep a signed call for later. */
+const MAX_VALIDITY_MILLIS = 600_000;
+
+/** Up to this part of the validity is left off at random. Otherwise a gateway could make a call equal an earlier one. */
+const VALIDITY_JITTER = 0.25;
+
+/**
+ * Until when a new transaction is valid.
+ * @param {string} suggested the latest time that the gateway would accept
+ * @param {number} now in Unix milliseconds
+ * @returns {number} in Unix milliseconds
+ * @throws {LedgerError} EXPIRED if the suggested time has passed
+ */
+export function chooseValidUntil(suggested, now) {
+  const validity = Math.min(Date.parse(suggested) - now, MAX_VALIDITY_MILLIS);
+  check(validity > 0, "this clock is ahead of the gateway's", 'EXPIRED');
+  return now + Math.round(validity * (1 - VALIDITY_JITTER * Math.random()));
+}
+
+/** The lanes of one account. Each has its own sequence numbers, so calls at the same time each take one. */
+export class Lanes {
+  #count;
+
+  /** @type {Set<number>} */
+  #busy = new Set();
+
+  /** @param {number} maxLanes the ledger's parameter */
+  constructor(maxLanes) {
+    this.#count = Math.min(maxLanes, MAX_CONCURRENT_CALLS);
+  }
+
+  /**
+   * Does some work in the lowest free lane, after waiting for one.
+   * @template T
+   * @param {(lane: number) => Promise<T>} work
+   * @returns {Promise<T>}
+   */
+  async inFreeLane(work) {
+    while (this.#busy.size >= this.#count) {
+      await pause(FREE_LANE_POLL_MILLIS);
+    }
+    let lane = 0;
+    while (this.#busy.has(lane)) {
+      lane++;
+    }
+    this.#busy.add(lane);
+    try {
+      return await work(lane);
+    } finally {
+      this.#busy.delete(lane);
+    }
+  }
+}
+
+/**
+ * Sends a transaction once.
+ * @param {Connection} connection
+ * @param {SignedTransaction} transaction
+ * @returns {Promise<FinalTransaction | null>} null while it is pending
+ * @throws {LedgerError} with an `id` if it is final but has not succeeded
+ */
+async function sendOnce(connection, { id, body, signatures }) {
+  const { status, detail, receipt } = await connection.json('/v1/transactions', { body, signatures });
+  connection.sawBlock(receipt?.height);
+  if (status === 'SUCCEEDED') {
+    return { id, status, receipt };
+  }
+  if (receipt) {
+    throw new LedgerError(receipt.revert?.name ?? status, detail, { revert: receipt.revert, id });
+  }
+  return null;
+}
+
+/**
+ * Sends the same transaction until it is final.
+ *
+ * A rejection is certain only for a transaction that has never been sent before. After that, an earlier attempt may
+ * have reached other nodes, so the outcome is INDETERMINATE.
+ * @param {Connection} connection
+ * @param {SignedTransaction} transaction
+ * @param {{isNew: boolean}} history whether the transaction was signed just now
+ * @returns {Promise<FinalTransaction>}
+ */
+export async function submitUntilFinal(connection, transaction, { isNew }) {
+  const deadline = Date.now() + SUBMIT_PATIENCE_MILLIS;
+  let isFirstAttempt = isNew;
+  /** @type {LedgerError | undefined} */
+  let cause;
+  while (Date.now() < deadline) {
+    try {
+      const final = await sendOnce(connection, transaction);
+      if (final) {
+        return final;
+      }
+    } catch (error) {
+      cause = /** @type {LedgerError} */ (error);
+      const isFinal = Boolean(cause.id);
+      const isRejection = !isTransient(cause);
+      if (isFinal || (isRejection && isFirstAttempt)) {
+        throw cause;
+      }
+      if (isRejection) {
+        break;
+      }
+    }
+    isFirstAttempt = false;
+    await pause(SUBMIT_RETRY_MILLIS);
+  }
+  const { id } = transaction;
+  const message = `it is not known whether transaction ${id} is final: ${cause?.message ?? 'it is pending'}`;
+  throw new LedgerError('INDETERMINATE', message, { id, transaction, cause });
+}

@@ -1,0 +1,147 @@
+// The client against a gateway that the test plays. examples/acceptance has the tests against real ones.
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { Lanes, chooseValidUntil } from '#gateway/js/client/submission.js';
+import { LedgerError, connect, safeText } from '#gateway/tallystick.js';
+import { KEY_A, KEY_B, TIME, VECTORS, builtInSchema, hashOfBytes } from './vectors.mjs';
+
+/** @import { TestContext } from 'node:test' */
+
+const URL_OF_GATEWAY = 'http://127.0.0.1:1';
+const CHAIN_ID = VECTORS['genesis.chainId'];
+const ISSUE = { symbol: 'EUR', to: KEY_B.account, amount: 1 };
+const SUCCESS = { status: 'SUCCEEDED', receipt: { height: '9' } };
+
+/** @type {Record<string, object>} */
+const FIXED_ANSWERS = {
+  '/v1/genesis': { encoded: VECTORS.genesis },
+  '/v1/contracts': { contracts: [builtInSchema('token-1.json')] },
+  [`/v1/accounts/${KEY_A.account}/lanes/0`]: { lane: 0, sequence: '0', resourceLimit: '1', validUntil: '2999-01-01' },
+};
+
+/**
+ * @param {number} status
+ * @param {string} reason
+ */
+function problem(status, reason) {
+  return Response.json({ reason, detail: reason }, { status, headers: { 'content-type': 'application/problem+json' } });
+}
+
+/** @param {string[]} events */
+function eventStream(...events) {
+  const body = events.map((event) => `${event}\n\n`).join('');
+  return new Response(body, { headers: { 'content-type': 'text/event-stream' } });
+}
+
+/**
+ * Connects to a gateway that gives some responses in their order. Pauses between attempts take no time.
+ * @param {TestContext} context
+ * @param {Response[]} responses
+ */
+async function clientWith(context, ...responses) {
+  /** @type {{url: URL, headers: Headers, body: unknown}[]} */
+  const requests = [];
+  context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address, /** @type {RequestInit} */ init) => {
+    const url = new URL(address);
+    if (url.pathname in FIXED_ANSWERS) {
+      return Response.json(FIXED_ANSWERS[url.pathname]);
+    }
+    requests.push({ url, headers: new Headers(init.headers), body: init.body });
+    return responses.shift() ?? problem(400, 'ONE_REQUEST_TOO_MANY');
+  });
+  skipPauses(context);
+  return { client: await connect(URL_OF_GATEWAY, { key: KEY_A, chainId: CHAIN_ID }), requests };
+}
+
+/**
+ * Lets the client's pauses end at once, and its timeouts, which are longer, never.
+ * @param {TestContext} context
+ */
+function skipPauses(context) {
+  const longestPauseMillis = 1_500;
+  context.mock.method(globalThis, 'setTimeout', (/** @type {() => void} */ callback, /** @type {number} */ millis) => {
+    if (millis <= longestPauseMillis) {
+      setImmediate(callback);
+    }
+  });
+}
+
+test('text from a gateway cannot steer a terminal', async (context) => {
+  const forged = '\u001b[2J\u009b\nValid\u202e\u{e0041}';
+  const escaped = String.raw`\u001b[2J\u009b\u000aValid\u202e\udb40\udc41`;
+  assert.equal(safeText(`Súd € 🙂 ${forged}`), `Súd € 🙂 ${escaped}`);
+  const { client } = await clientWith(context, problem(400, forged));
+  await assert.rejects(client.get('/v1/status'), { reason: escaped, message: escaped });
+});
+
+test('an error as data has its details, but not its cause', () => {
+  const error = new LedgerError('BUSY', 'later', { status: 503, cause: new Error() });
+  assert.deepEqual(error.toJSON(), { name: 'LedgerError', reason: 'BUSY', message: 'later', status: 503 });
+});
+
+test('a gateway of another ledger is rejected', async (context) => {
+  await clientWith(context);
+  await assert.rejects(connect(URL_OF_GATEWAY, { chainId: hashOfBytes('01') }), { reason: 'WRONG_CHAIN' });
+});
+
+test('a call is sent again as it was signed, until it is final', async (context) => {
+  const pending = Response.json({ status: 'PENDING' });
+  const { client, requests } = await clientWith(context, problem(503, 'BUSY'), pending, Response.json(SUCCESS));
+  assert.equal((await client.call('token', 'Issue', ISSUE)).status, 'SUCCEEDED');
+  assert.equal(requests.length, 3);
+  assert.equal(new Set(requests.map(({ body }) => body)).size, 1);
+});
+
+test('a rejection is certain at the first attempt, and indeterminate after it', async (context) => {
+  const rejection = () => problem(409, 'SEQUENCE_USED');
+  const lost = new Response('', { status: 502 });
+  const { client } = await clientWith(context, rejection(), lost, rejection(), rejection(), Response.json(SUCCESS));
+  await assert.rejects(client.call('token', 'Issue', ISSUE), { reason: 'SEQUENCE_USED' });
+  const { reason, transaction } = await client.call('token', 'Issue', ISSUE).catch((error) => error);
+  assert.equal(reason, 'INDETERMINATE');
+  await assert.rejects(client.submit(transaction), { reason: 'INDETERMINATE' });
+  assert.equal((await client.submit(transaction)).id, transaction.id);
+});
+
+test('after a call no older answer is taken, until the ledger says that it has lost blocks', async (context) => {
+  const answers = [Response.json(SUCCESS), problem(503, 'BEHIND'), problem(409, 'LOST_HISTORY'), Response.json({})];
+  const { client, requests } = await clientWith(context, ...answers);
+  await client.call('token', 'Issue', ISSUE);
+  await assert.rejects(client.get('/v1/status'), { reason: 'LOST_HISTORY' });
+  await client.get('/v1/status');
+  assert.deepEqual(
+    requests.map(({ headers }) => headers.get('ledger-min-height')),
+    [null, '9', '9', null],
+  );
+});
+
+test('a stream asks for its position, resumes there, and polls when the gateway has no place', async (context) => {
+  const { client, requests } = await clientWith(
+    context,
+    eventStream('id: 4\nretry: 1000'),
+    eventStream('id: 5\ndata: {"height":"5"}', 'event: problem\ndata: {"reason":"EXPIRED"}'),
+    problem(503, 'BUSY'),
+    eventStream('id: 6\ndata: {"height":"6"}'),
+    problem(409, 'LOST_HISTORY'),
+  );
+  const stream = client.stream('blocks');
+  assert.deepEqual((await stream.next()).value, { data: { height: '5' }, position: '5' });
+  assert.deepEqual((await stream.next()).value, { data: { height: '6' }, position: '6' });
+  await assert.rejects(stream.next(), { reason: 'LOST_HISTORY' });
+  assert.deepEqual(
+    requests.map(({ url }) => url.search),
+    ['?wait=false', '?from=4', '?from=5', '?from=5&wait=false', '?from=6&wait=false'],
+  );
+});
+
+test('a gateway cannot make a call valid for more than ten minutes', () => {
+  assert.ok(chooseValidUntil('2999-01-01', TIME) <= TIME + 600_000);
+  assert.throws(() => chooseValidUntil(new Date(TIME).toISOString(), TIME), { reason: 'EXPIRED' });
+});
+
+test('calls at the same time take different lanes, and a failed one frees its lane', async () => {
+  const lanes = new Lanes(2);
+  const take = () => lanes.inFreeLane(async (lane) => lane);
+  await assert.rejects(lanes.inFreeLane(() => Promise.reject(new Error())));
+  assert.deepEqual(await Promise.all([take(), take(), take()]), [0, 1, 0]);
+});
