@@ -24,6 +24,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
+import org.tallystick.internal.contract.ConfigChanges;
 
 /**
  * Loads the classes of some contracts' packages, and of those below them, a second time: as they might run on another node, with
@@ -74,6 +75,9 @@ final class ElsewhereLoader extends ClassLoader {
     }
 
     private boolean isCopied(String name) {
+        if (name.equals(ConfigChanges.class.getName())) {
+            return true; // part of the governance contract outside its package; it must see the copied records
+        }
         return prefixes.stream().anyMatch(name::startsWith) && !name.startsWith(Elsewhere.class.getName());
     }
 
