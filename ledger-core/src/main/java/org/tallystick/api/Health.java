@@ -1,7 +1,6 @@
 package org.tallystick.api;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,60 +30,56 @@ public sealed interface Health {
      * The node is synchronized, and enough validators take part to make a call final.
      *
      * @param role of the node in consensus
-     * @param missing names of validators that are offline: the ledger tolerates them, but fewer further faults
-     * @param damage of the store that is known and could not be repaired; the node continues
-     * @param clock what is wrong with a clock, if the host's differs from the ledger's time by more than 5 s
-     * @param lacks versions that the governors have released and this node does not have; it stops when one comes into force
-     * @param projection its lag, when it has failed or has been behind for 5 s
-     * @param services the warnings about a recovery that it does not follow, about calls that it has rejected lately for lack
-     *     of room, and the {@linkplain LedgerService#warnings() warnings} of its services, such as the gateway
+     * @param warnings what needs an operator's attention although the ledger works
      */
-    record Running(
-            Role role,
-            List<String> missing,
-            StoreDamage damage,
-            Optional<ClockDifference> clock,
-            List<MissingVersion> lacks,
-            Optional<Projection.Lag> projection,
-            List<String> services)
-            implements Health {
-        /** Of a node whose services, if any, keep up. */
-        public Running(
-                Role role,
-                List<String> missing,
-                StoreDamage damage,
-                Optional<ClockDifference> clock,
-                List<MissingVersion> lacks) {
-            this(role, missing, damage, clock, lacks, Optional.empty(), List.of());
-        }
-
-        /** What needs an operator's attention although the ledger works, each with its remedy. */
-        public List<String> warnings() {
-            List<String> all = new ArrayList<>();
-            if (!missing.isEmpty()) {
-                all.add("Validators are offline. Restart or reconnect: " + String.join(", ", missing) + ".");
-            }
-            if (!damage.isNone()) {
-                all.add("The store has " + damage.count() + " damaged records. Check the disk, and repair the store.");
-            }
-            clock.ifPresent(difference -> all.add(difference.suggestion()));
-            lacks.forEach(version -> all.add(version.suggestion()));
-            projection.ifPresent(lag -> all.add(lag.suggestion()));
-            all.addAll(services);
-            all.replaceAll(SafeText::line);
-            return all;
-        }
-
-        /** Copies the lists. */
+    record Running(Role role, List<Warning> warnings) implements Health {
+        /** Copies the list. */
         public Running {
-            missing = List.copyOf(missing);
-            lacks = List.copyOf(lacks);
-            services = List.copyOf(services);
+            warnings = List.copyOf(warnings);
+        }
+
+        /** The text of each warning, escaped so that it is safe for a terminal or a log. */
+        public List<String> suggestions() {
+            return warnings.stream()
+                    .map(Warning::suggestion)
+                    .map(SafeText::line)
+                    .toList();
+        }
+    }
+
+    /** A problem of a node that is {@link Running}. Later versions may add kinds. */
+    sealed interface Warning
+            permits ValidatorsOffline, StoreDamage, ClockDifference, MissingVersion, Projection.Lag, Notice {
+        /** The reason and the remedy, for operators. */
+        String suggestion();
+    }
+
+    /**
+     * Validators are offline. The ledger tolerates them, but fewer further faults.
+     *
+     * @param names of these validators; at least one
+     */
+    record ValidatorsOffline(List<String> names) implements Warning {
+        /** Copies the list. */
+        public ValidatorsOffline {
+            names = List.copyOf(names);
+        }
+
+        @Override
+        public String suggestion() {
+            return "Validators are offline. Restart or reconnect: " + String.join(", ", names) + ".";
         }
     }
 
     /**
-     * A version of a contract or of the protocol that this node does not have.
+     * A warning that has only a text: about a recovery that the node does not follow, calls that it has recently rejected for
+     * lack of room, a subscription, or {@linkplain LedgerService#warnings() a service} such as the gateway.
+     */
+    record Notice(String suggestion) implements Warning {}
+
+    /**
+     * A version of a contract or of the protocol that the governors have released and this node does not have. The node
+     * stops when the version comes into force.
      *
      * @param name the contract's id, or {@link Release#PROTOCOL}
      * @param version its number
@@ -92,8 +87,9 @@ public sealed interface Health {
      * @param timeLeft until then, roughly, at the recent pace of blocks; empty while none come
      * @param otherCode whether the node has a version of this number, with another fingerprint or schema
      */
-    record MissingVersion(String name, int version, long height, Optional<Duration> timeLeft, boolean otherCode) {
-        /** The reason and the remedy, for operators. */
+    record MissingVersion(String name, int version, long height, Optional<Duration> timeLeft, boolean otherCode)
+            implements Warning {
+        @Override
         public String suggestion() {
             String left = timeLeft.filter(time -> !time.isZero())
                     .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
@@ -107,12 +103,12 @@ public sealed interface Health {
     }
 
     /**
-     * A difference between the host's clock and the ledger's time.
+     * A difference of more than 5 s between the host's clock and the ledger's time.
      *
      * @param ahead how far the host's clock is ahead, to the nearest 10 s; negative when it is behind
      */
-    record ClockDifference(Duration ahead) {
-        /** An explanation for operators, with the clock to check. */
+    record ClockDifference(Duration ahead) implements Warning {
+        @Override
         public String suggestion() {
             return "This host's clock is " + ahead.abs().toSeconds() + " s "
                     + (ahead.isNegative() ? "behind" : "ahead of")
@@ -149,6 +145,17 @@ public sealed interface Health {
         return this instanceof Running;
     }
 
+    /** The warnings of one kind, such as {@code MissingVersion.class}; empty unless this is {@link Running}. */
+    default <W extends Warning> List<W> warningsOf(Class<W> kind) {
+        if (!(this instanceof Running running)) {
+            return List.of();
+        }
+        return running.warnings().stream()
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
     /** Whether a restart alone can help, which is when a liveness probe should fail. */
     default boolean needsRestart() {
         return this instanceof Closed
@@ -177,7 +184,7 @@ public sealed interface Health {
 
     private String sentences() {
         if (this instanceof Running running) {
-            return ("Calls become final. " + String.join(" ", running.warnings())).strip();
+            return ("Calls become final. " + String.join(" ", running.suggestions())).strip();
         } else if (this instanceof Stalled stalled) {
             return stalled.report().suggestion();
         } else if (this instanceof Failed failed) {

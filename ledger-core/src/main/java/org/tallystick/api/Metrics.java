@@ -85,8 +85,6 @@ public record Metrics(
     /** All figures by name, for monitoring systems; those of a family stand together. */
     public List<Series> series() {
         List<Series> all = new ArrayList<>();
-        Optional<Health.Running> running =
-                Optional.of(health).filter(Health::isRunning).map(Health.Running.class::cast);
         all.add(one("ready", "1 when calls can become final", health.isRunning() ? 1 : 0));
         all.add(one("health", "1 for the present state of health", Map.of("state", health.code()), 1));
         all.add(one("block_height", "Height of the last final block", head.height()));
@@ -104,17 +102,19 @@ public record Metrics(
         all.add(one(
                 "store_damaged_records",
                 "Damage that could not be repaired",
-                running.map(now -> now.damage().count()).orElse(0L)));
+                health.warningsOf(StoreDamage.class).stream()
+                        .mapToLong(StoreDamage::count)
+                        .sum()));
         all.add(one(
                 "versions_missing",
                 "Released versions that this node lacks",
-                running.map(now -> now.lacks().size()).orElse(0)));
+                health.warningsOf(Health.MissingVersion.class).size()));
         all.add(one(
                 "clock_ahead_seconds",
                 "Lead of the host's clock over the ledger's time",
-                running.flatMap(Health.Running::clock)
-                        .map(clock -> clock.ahead().toSeconds())
-                        .orElse(0L)));
+                health.warningsOf(Health.ClockDifference.class).stream()
+                        .mapToLong(clock -> clock.ahead().toSeconds())
+                        .sum()));
         each(all, "validator_online", "1 when the validator takes part", one -> one.online() ? 1 : 0);
         each(all, "validator_proposed_total", "Final blocks that the validator made", Participation::proposed);
         each(all, "validator_signed_total", "Certificates that the validator signed", Participation::signed);

@@ -24,8 +24,8 @@ public interface Projection extends LedgerService {
      * @param problem the last error, if the last attempt failed
      * @param skippedBlocks blocks whose events it will never have, as the node did not keep them
      */
-    record Lag(long blocks, Duration time, Optional<String> problem, long skippedBlocks) {
-        /** The reason and the remedy, for operators. */
+    record Lag(long blocks, Duration time, Optional<String> problem, long skippedBlocks) implements Health.Warning {
+        @Override
         public String suggestion() {
             return "The database is " + blocks + " blocks and " + time.toSeconds() + " s behind. "
                     + problem.map(text -> "Last error: " + text + ". ").orElse("")

@@ -9,7 +9,7 @@ import java.util.List;
  * @param left what is damaged, at most {@link StoreReport#MAX_FINDINGS}
  * @param more how much more is damaged at least that is not listed
  */
-public record StoreDamage(List<StoreReport.Finding> left, long more) {
+public record StoreDamage(List<StoreReport.Finding> left, long more) implements Health.Warning {
     /** No known damage. */
     public static final StoreDamage NONE = new StoreDamage(List.of(), 0);
 
@@ -26,5 +26,10 @@ public record StoreDamage(List<StoreReport.Finding> left, long more) {
     /** The number of known damages. */
     public long count() {
         return left.size() + more;
+    }
+
+    @Override
+    public String suggestion() {
+        return "The store has " + count() + " damaged records. Check the disk, and repair the store.";
     }
 }

@@ -61,7 +61,8 @@ public final class UpgradeUnderLoad {
                 "Four validators are connected.",
                 () -> IntStream.range(0, UpgradeCluster.VALIDATORS)
                         .allMatch(number -> cluster.node(number).health() instanceof Health.Running running
-                                && running.missing().isEmpty()));
+                                && running.warningsOf(Health.ValidatorsOffline.class)
+                                        .isEmpty()));
         PrivateKey payer = UpgradeCluster.newKey();
         AccountId payee = AccountCodec.idOf(UpgradeCluster.newKey().publicKey());
         Hash euro = call(new TokenContract.Issue("EUR", AccountCodec.idOf(payer.publicKey()), Amount.of(1_000_000)));
@@ -144,7 +145,7 @@ public final class UpgradeUnderLoad {
     }
 
     private static List<Health.MissingVersion> lacks(Ledger node) {
-        return node.health() instanceof Health.Running running ? running.lacks() : List.of();
+        return node.health().warningsOf(Health.MissingVersion.class);
     }
 
     private void startWithEverything(int number, String then) throws InterruptedException {

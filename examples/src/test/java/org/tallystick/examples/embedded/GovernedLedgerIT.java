@@ -233,12 +233,9 @@ class GovernedLedgerIT {
         Release release = ledger.governance().release(new VisitsV2(), height);
         cluster.decide(release);
         await().atMost(PATIENCE)
-                .until(() -> late.health() instanceof Health.Running running
-                        && !running.lacks().isEmpty()
-                        && running.lacks()
-                                .get(0)
-                                .suggestion()
-                                .startsWith("Version 2 of visits is needed from block " + height));
+                .until(() -> late.health().warningsOf(Health.MissingVersion.class).stream()
+                        .map(Health.Warning::suggestion)
+                        .anyMatch(text -> text.startsWith("Version 2 of visits is needed from block " + height)));
         await().atMost(PATIENCE)
                 .until(() -> ledger.query(new RegistryContract.ProgressOf("visits"))
                                 .get()

@@ -1,6 +1,7 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
+import org.tallystick.api.StoreDamage;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
@@ -52,6 +54,10 @@ record HealthMonitor(
         ChainProgress blocks,
         AtomicReference<byte[]> told) {
     private static final long ROUND_MS = 500;
+
+    /** A difference of clocks is rounded to this, so that jitter does not change the health. */
+    private static final Duration CLOCK_STEP = Duration.ofSeconds(10);
+
     private static final long MIN_PATIENCE_MS = 3_000;
     /** An engine with random block intervals may need many times its usual time for a block. */
     private static final int MAX_BLOCK_TIMES = 20;
@@ -180,18 +186,28 @@ record HealthMonitor(
                     .orElseGet(() -> new StallReport.ConsensusDelayed(status.silent(), status.detail())));
         }
         Health.Role role = status.role() == Role.VALIDATOR ? Health.Role.VALIDATOR : Health.Role.OBSERVER;
-        long ahead = Math.round(clock.difference() / 10_000.0) * 10;
-        return new Health.Running(
-                role,
-                missing,
-                damage.now(),
-                ahead == 0 ? Optional.empty() : Optional.of(new Health.ClockDifference(Duration.ofSeconds(ahead))),
-                releases.lacks(),
-                Optional.empty(),
-                recoveries.pending(chain.head()).stream()
-                        .map(recovery -> "A quorum works, but a peer has followed the " + recovery.describe()
-                                + ". This node does not follow. Tell the governors.")
-                        .toList());
+        return new Health.Running(role, warnings(missing));
+    }
+
+    private List<Health.Warning> warnings(List<String> offline) {
+        List<Health.Warning> warnings = new ArrayList<>();
+        if (!offline.isEmpty()) {
+            warnings.add(new Health.ValidatorsOffline(offline));
+        }
+        StoreDamage knownDamage = damage.now();
+        if (!knownDamage.isNone()) {
+            warnings.add(knownDamage);
+        }
+        long steps = Math.round(clock.difference() / (double) CLOCK_STEP.toMillis());
+        if (steps != 0) {
+            warnings.add(new Health.ClockDifference(CLOCK_STEP.multipliedBy(steps)));
+        }
+        warnings.addAll(releases.lacks());
+        recoveries
+                .pending(chain.head())
+                .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum works, but a peer has followed the "
+                        + recovery.describe() + ". This node does not follow. Tell the governors.")));
+        return warnings;
     }
 
     private boolean isGone(NodeId validator) {

@@ -1,6 +1,7 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +10,6 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
@@ -43,6 +43,8 @@ public final class NodeSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+    /** A projection that has been behind for this long is named in the health. */
+    private static final Duration TOLERATED_LAG = Duration.ofSeconds(5);
     /** A node that fails again before this has not recovered: the pauses keep growing. */
     private static final long WELL_NANOS = 60_000_000_000L;
 
@@ -319,30 +321,29 @@ public final class NodeSupervisor {
         }
         Health now = node.health().health();
         boolean failedMeanwhile = now instanceof Health.Failed && isWaiting();
-        return failedMeanwhile ? health() : withLag(now);
+        return failedMeanwhile ? health() : withServices(now);
     }
 
-    private Health withLag(Health health) {
-        if (!(health instanceof Health.Running now)) {
+    /** Adds the warnings of the parts that outlive a node. The notices, which have only a text, stay last. */
+    private Health withServices(Health health) {
+        if (!(health instanceof Health.Running running)) {
             return health;
         }
-        Optional<Projection.Lag> lag = service(Projection.class)
+        List<Health.Warning> warnings = new ArrayList<>(running.warnings());
+        warnings.removeIf(Health.Notice.class::isInstance);
+        service(Projection.class)
                 .map(Projection::lag)
-                .filter(one -> one.problem().isPresent() || one.time().toSeconds() >= 5);
-        return new Health.Running(
-                now.role(),
-                now.missing(),
-                now.damage(),
-                now.clock(),
-                now.lacks(),
-                lag,
-                Stream.of(
-                                meters.rejections.warnings().stream(),
-                                now.services().stream(),
-                                services.stream().flatMap(service -> service.warnings().stream()),
-                                subscriptions.warnings().stream())
-                        .flatMap(warnings -> warnings)
-                        .toList());
+                .filter(lag -> lag.problem().isPresent() || lag.time().compareTo(TOLERATED_LAG) >= 0)
+                .ifPresent(warnings::add);
+        warnings.addAll(notices(meters.rejections.warnings()));
+        warnings.addAll(running.warningsOf(Health.Notice.class));
+        services.forEach(service -> warnings.addAll(notices(service.warnings())));
+        warnings.addAll(notices(subscriptions.warnings()));
+        return new Health.Running(running.role(), warnings);
+    }
+
+    private static List<Health.Notice> notices(List<String> texts) {
+        return texts.stream().map(Health.Notice::new).toList();
     }
 
     /** Whether another node is to replace the current one. */

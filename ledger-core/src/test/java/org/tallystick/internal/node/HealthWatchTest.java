@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.LedgerClosedException;
-import org.tallystick.api.StoreDamage;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -27,8 +26,7 @@ import org.tallystick.model.LedgerException;
 
 @Timeout(30)
 class HealthWatchTest {
-    private static final Health WELL =
-            new Health.Running(Health.Role.VALIDATOR, List.of(), StoreDamage.NONE, Optional.empty(), List.of());
+    private static final Health WELL = new Health.Running(Health.Role.VALIDATOR, List.of());
     private static final Health STALLED = new Health.Stalled(new StallReport.NoPeers(List.of()));
 
     private final SystemRuntime runtime = new SystemRuntime("watched", (thread, thrown) -> {});

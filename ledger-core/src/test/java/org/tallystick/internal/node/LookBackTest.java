@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.FinalBlock;
-import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.StoreDamage;
 import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.HeaderCodec;
@@ -56,8 +56,8 @@ class LookBackTest {
             disk.makeUnreadable(ColumnFamily.HEADERS, height(5));
             SubmitResult.Final ended = (SubmitResult.Final) call(ledger, 5);
             assertThat(ended.receipt().outcome()).isEqualTo(new Outcome.Succeeded(hash.toBytes()));
-            await().untilAsserted(() -> assertThat(
-                            ((Health.Running) ledger.health()).damage().left())
+            await().untilAsserted(() -> assertThat(ledger.health().warningsOf(StoreDamage.class))
+                    .flatExtracting(StoreDamage::left)
                     .extracting(finding -> ((BadBlock) finding).height())
                     .isEqualTo(List.of(5L)));
         }

@@ -57,7 +57,8 @@ class KnownDamageTest extends RepairBench {
     }
 
     private StoreDamage damage() {
-        return ((Health.Running) node.health()).damage();
+        return ((Health.Running) node.health())
+                .warningsOf(StoreDamage.class).stream().findFirst().orElse(StoreDamage.NONE);
     }
 
     @Test

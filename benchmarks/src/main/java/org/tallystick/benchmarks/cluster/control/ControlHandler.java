@@ -16,6 +16,7 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.StoreDamage;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.CanonicalWriter;
@@ -173,7 +174,8 @@ public final class ControlHandler {
     }
 
     private static String describe(Health health) {
-        if (health instanceof Health.Running running && running.damage().isNone()) {
+        if (health instanceof Health.Running running
+                && running.warningsOf(StoreDamage.class).isEmpty()) {
             return running.role().toString();
         }
         return health instanceof Health.Stalled stalled

@@ -195,8 +195,11 @@ class BadDecisionsTest {
                 .asString()
                 .contains("NOT_ADMITTED");
         assertThat(counterVersion()).isEqualTo(1);
-        assertThat(((Health.Running) cluster.running().get(0).ledger().health())
-                        .lacks()
+        assertThat(cluster.running()
+                        .get(0)
+                        .ledger()
+                        .health()
+                        .warningsOf(Health.MissingVersion.class)
                         .get(0)
                         .suggestion())
                 .contains("Version 2 of counter", "other code");

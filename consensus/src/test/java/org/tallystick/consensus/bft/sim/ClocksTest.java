@@ -75,7 +75,10 @@ class ClocksTest {
     /** What a node says of its host's clock. */
     private void assertDifference(int machine, long millis) {
         assertThat(cluster.machine(machine).ledger().health()).isInstanceOfSatisfying(Health.Running.class, health -> {
-            Duration ahead = health.clock().map(Health.ClockDifference::ahead).orElse(Duration.ZERO);
+            Duration ahead = health.warningsOf(Health.ClockDifference.class).stream()
+                    .findFirst()
+                    .map(Health.ClockDifference::ahead)
+                    .orElse(Duration.ZERO);
             assertThat(ahead.toMillis()).isCloseTo(millis, within(millis == 0 ? 0 : 30_000L));
         });
     }

@@ -55,8 +55,9 @@ class HealthTest {
     }
 
     private static Predicate<Health> running(String... missing) {
-        return health ->
-                health instanceof Health.Running running && running.missing().equals(List.of(missing));
+        List<Health.Warning> expected =
+                missing.length == 0 ? List.of() : List.of(new Health.ValidatorsOffline(List.of(missing)));
+        return health -> health.isRunning() && expected.equals(health.warningsOf(Health.ValidatorsOffline.class));
     }
 
     private Health health(int machine) {

@@ -42,7 +42,7 @@ final class StatusCommand implements Remote {
             Health health = ledger.health();
             if (health instanceof Health.Running running) {
                 boolean isEarly = System.nanoTime() - runningSince < INTRODUCTIONS.toNanos();
-                if (!catchesUp(running) && !(isEarly && !running.missing().isEmpty())) {
+                if (!catchesUp(running) && !(isEarly && missesValidators(running))) {
                     return;
                 }
             } else if (health.isLive()) {
@@ -55,7 +55,12 @@ final class StatusCommand implements Remote {
     }
 
     private static boolean catchesUp(Health.Running running) {
-        return running.projection().filter(lag -> lag.problem().isEmpty()).isPresent();
+        return running.warningsOf(Projection.Lag.class).stream()
+                .anyMatch(lag -> lag.problem().isEmpty());
+    }
+
+    private static boolean missesValidators(Health.Running running) {
+        return !running.warningsOf(Health.ValidatorsOffline.class).isEmpty();
     }
 
     private static long projectedHeight(Metrics metrics) {

@@ -118,9 +118,7 @@ public final class SimOperators {
             if ((health instanceof Health.Failed failed && failed.failure() instanceof Health.Failure.VersionMissing)
                     || (health instanceof Health.Stalled stalled
                             && stalled.report() instanceof Health.StallReport.VersionNeeded)
-                    || (health instanceof Health.Running running
-                            && !running.lacks().isEmpty()
-                            && chance.nextInt(20) == 0)) {
+                    || (!health.warningsOf(Health.MissingVersion.class).isEmpty() && chance.nextInt(20) == 0)) {
                 install(cluster, machine);
                 cluster.start(machine.number());
             }

@@ -96,7 +96,7 @@ record NodeRoutes(Ledger ledger) {
                         .toList();
         return new NodeStatus(
                 report(now.health()),
-                now.health() instanceof Health.Running running ? running.warnings() : List.of(),
+                now.health() instanceof Health.Running running ? running.suggestions() : List.of(),
                 ledger.nodeId(),
                 now.head(),
                 now.epoch(),

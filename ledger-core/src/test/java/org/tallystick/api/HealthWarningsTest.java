@@ -1,0 +1,41 @@
+package org.tallystick.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HealthWarningsTest {
+    private static final Health.ValidatorsOffline OFFLINE = new Health.ValidatorsOffline(List.of("delft", "gouda"));
+    private static final StoreDamage DAMAGE = new StoreDamage(List.of(), 3);
+
+    private static Health.Running running(Health.Warning... warnings) {
+        return new Health.Running(Health.Role.VALIDATOR, List.of(warnings));
+    }
+
+    @Test
+    void warningsAreFoundByTheirKind() {
+        Health health = running(OFFLINE, DAMAGE);
+
+        assertThat(health.warningsOf(StoreDamage.class)).containsExactly(DAMAGE);
+        assertThat(health.warningsOf(Health.MissingVersion.class)).isEmpty();
+        assertThat(new Health.Closed().warningsOf(Health.Warning.class)).isEmpty();
+    }
+
+    @Test
+    void theDescriptionHasEachWarningWithItsRemedy() {
+        assertThat(running().describe()).isEqualTo("Calls become final.");
+        assertThat(running(OFFLINE, DAMAGE).describe())
+                .isEqualTo("Calls become final. Validators are offline. Restart or reconnect: delft, gouda."
+                        + " The store has 3 damaged records. Check the disk, and repair the store.");
+    }
+
+    @Test
+    void aNoticeCannotAddALineToALog() {
+        assertThat(running(new Health.Notice("first\nsecond")).suggestions())
+                .singleElement()
+                .asString()
+                .contains("first", "second")
+                .doesNotContain("\n");
+    }
+}
