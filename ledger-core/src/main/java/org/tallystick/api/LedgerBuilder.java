@@ -59,8 +59,8 @@ public final class LedgerBuilder {
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Clock clock = SystemRuntime.CLOCK;
     private Retention retention = Retention.ALL_BLOCKS;
-    private Consumer<StoreDamage> onStoreDamage = now -> {};
-    private Optional<Consumer<Health>> onHealthChange = Optional.empty();
+    private final List<Consumer<StoreDamage>> onStoreDamage = new ArrayList<>();
+    private final List<Consumer<Health>> onHealthChange = new ArrayList<>();
 
     LedgerBuilder() {}
 
@@ -221,20 +221,22 @@ public final class LedgerBuilder {
     }
 
     /**
-     * A listener for damage in the store that cannot be repaired. Called on each change, and with {@link StoreDamage#NONE}
-     * when the damage is gone. Calls come one after another on a thread of the node. {@link Health.Running} has the same.
+     * Adds a listener for damage in the store that cannot be repaired. It is called on each change, and with
+     * {@link StoreDamage#NONE} when the damage is gone. Calls come one after another on a thread of the node. The damage is also
+     * a warning of {@link Health.Running}.
      */
     public LedgerBuilder onStoreDamage(Consumer<StoreDamage> listener) {
-        onStoreDamage = Objects.requireNonNull(listener, "listener");
+        onStoreDamage.add(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 
     /**
-     * A listener for {@link Ledger#health()}. Called after the node was opened, and within a second of each change, until
-     * it is closed. Calls come one after another on a thread of their own; a slow listener misses intermediate changes.
+     * Adds a listener for {@link Ledger#health()}. It is called after the node was opened, and within a second of each change,
+     * until the node is closed. Its calls come one after another; a slow listener misses intermediate changes, and delays no
+     * other listener.
      */
     public LedgerBuilder onHealthChange(Consumer<Health> listener) {
-        onHealthChange = Optional.of(listener);
+        onHealthChange.add(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 
@@ -296,7 +298,7 @@ public final class LedgerBuilder {
                                 syncLimits.with(checkpoint),
                                 clock),
                         retention,
-                        onStoreDamage,
+                        List.copyOf(onStoreDamage),
                         onHealthChange,
                         Stream.concat(services.stream(), attachments.stream().map(Supplier::get))
                                 .toList(),

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.token.TokenContract;
@@ -23,23 +24,55 @@ import org.tallystick.testkit.store.InMemoryStorage;
 class LedgerBuilderTest {
     private static final Instant NOW = Instant.parse("2040-02-29T12:00:00Z");
 
-    @Test
-    void blocksHaveTheTimeOfTheClockGiven() throws Exception {
-        PrivateKey key = PrivateKey.generate(new SecureRandom());
-        PrivateKey votes = PrivateKey.generate(new SecureRandom());
-        Genesis genesis = Genesis.builder("clock", "sequencer", NOW.minusSeconds(60))
-                .validator(new Validator("alone", votes.publicKey(), new NodeId(key.publicKey())))
+    private final PrivateKey nodeKey = PrivateKey.generate(new SecureRandom());
+    private final PrivateKey validatorKey = PrivateKey.generate(new SecureRandom());
+
+    /** The only validator of a ledger, which the genesis lists with {@link #validatorKey}. */
+    private LedgerBuilder loneValidator(PrivateKey keyOfIdentity) {
+        Genesis genesis = Genesis.builder("builder", "sequencer", NOW.minusSeconds(60))
+                .validator(new Validator("alone", validatorKey.publicKey(), new NodeId(nodeKey.publicKey())))
                 .contract(TokenContract.ID, TokenContract.VERSION)
                 .build();
-        try (Ledger ledger = Ledger.builder()
+        return Ledger.builder()
                 .genesis(genesis)
-                .identity(Identity.of(key, Optional.of(votes)))
+                .identity(Identity.of(nodeKey, Optional.of(keyOfIdentity)))
                 .storage(new InMemoryStorage())
                 .transport(new NoTransport())
                 .engine(new SequencerEngine())
-                .clock(Clock.fixed(NOW, ZoneOffset.UTC))
+                .clock(Clock.fixed(NOW, ZoneOffset.UTC));
+    }
+
+    @Test
+    void aNodeVotesWithTheAdditionalKeyThatTheLedgerLists() throws Exception {
+        PrivateKey unlisted = PrivateKey.generate(new SecureRandom());
+        try (Ledger ledger =
+                loneValidator(unlisted).additionalValidatorKey(validatorKey).open()) {
+            AccountClient account = ledger.account(nodeKey);
+            account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
+                    .get(20, TimeUnit.SECONDS)
+                    .resultOrThrow();
+            assertThat(ledger.head().height()).isPositive();
+        }
+    }
+
+    @Test
+    void everyHealthListenerIsCalled() throws Exception {
+        CompletableFuture<Health> first = new CompletableFuture<>();
+        CompletableFuture<Health> second = new CompletableFuture<>();
+        try (Ledger ledger = loneValidator(validatorKey)
+                .onHealthChange(first::complete)
+                .onHealthChange(second::complete)
                 .open()) {
-            AccountClient account = ledger.account(key);
+            ledger.ready().get(20, TimeUnit.SECONDS);
+            assertThat(first.get(20, TimeUnit.SECONDS).isLive()).isTrue();
+            assertThat(second.get(20, TimeUnit.SECONDS).isLive()).isTrue();
+        }
+    }
+
+    @Test
+    void blocksHaveTheTimeOfTheClockGiven() throws Exception {
+        try (Ledger ledger = loneValidator(validatorKey).open()) {
+            AccountClient account = ledger.account(nodeKey);
             account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 1))
                     .get(20, TimeUnit.SECONDS)
                     .resultOrThrow();

@@ -1,7 +1,6 @@
 package org.tallystick.internal.node;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -21,8 +20,8 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays pauses, 
     private static final Duration PACE = Duration.ofMillis(250);
 
     /** Notifies a listener of changes, one after another. It may block. */
-    void tell(Optional<Consumer<Health>> listener) {
-        listener.ifPresent(present -> callbacks.execute(() -> look(present, null)));
+    void tell(Consumer<Health> listener) {
+        callbacks.execute(() -> look(listener, null));
     }
 
     private void look(Consumer<Health> listener, Health told) {

@@ -77,7 +77,7 @@ public final class NodeSupervisor {
     private NodeSupervisor(
             NodeConfig config,
             Retention retention,
-            Consumer<StoreDamage> onStoreDamage,
+            List<Consumer<StoreDamage>> onStoreDamage,
             boolean keepsChanges,
             boolean revives) {
         this.config = config;
@@ -98,19 +98,21 @@ public final class NodeSupervisor {
         this.watch = new HealthWatch(runtime, callbacks, pauses(), this::health);
     }
 
-    private static void tell(Consumer<StoreDamage> onStoreDamage, StoreDamage now) {
-        try {
-            onStoreDamage.accept(now);
-        } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
-            LOG.error("the store damage listener threw an exception", e);
+    private static void tell(List<Consumer<StoreDamage>> listeners, StoreDamage damage) {
+        for (Consumer<StoreDamage> listener : listeners) {
+            try {
+                listener.accept(damage);
+            } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
+                LOG.error("the store damage listener threw an exception", e);
+            }
         }
     }
 
     /**
      * Opens a node. Blocks until it can be reached; peers come later.
      *
-     * @param onStoreDamage receives known damage that cannot be repaired, whenever that changes
-     * @param onHealthChange receives the health, whenever it changes
+     * @param onStoreDamage each receives known damage that cannot be repaired, whenever that changes
+     * @param onHealthChange each receives the health, whenever it changes
      * @param revives whether another takes the place of a node whose store fails or is damaged
      * @throws LedgerException when the parts do not fit the genesis
      * @throws RuntimeException as the storage and the transport state
@@ -118,15 +120,15 @@ public final class NodeSupervisor {
     public static Ledger open(
             NodeConfig config,
             Retention retention,
-            Consumer<StoreDamage> onStoreDamage,
-            Optional<Consumer<Health>> onHealthChange,
+            List<Consumer<StoreDamage>> onStoreDamage,
+            List<Consumer<Health>> onHealthChange,
             List<LedgerService> services,
             boolean revives) {
         NodeSupervisor owner = new NodeSupervisor(config, retention, onStoreDamage, !services.isEmpty(), revives);
         try {
             owner.node = owner.openNode();
             owner.care.execute(owner::tryIfFailed); // it may have failed before it was here
-            owner.watch.tell(onHealthChange);
+            onHealthChange.forEach(owner.watch::tell);
         } catch (RuntimeException | Error e) {
             owner.closed = true;
             owner.runtime.close();

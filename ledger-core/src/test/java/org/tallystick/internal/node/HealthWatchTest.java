@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -42,7 +41,7 @@ class HealthWatchTest {
 
     private HealthWatch watch(Consumer<Health> listener) {
         HealthWatch watch = new HealthWatch(runtime, callbacks, new RetryDelays(runtime, answers), () -> health);
-        watch.tell(Optional.of(listener));
+        watch.tell(listener);
         return watch;
     }
 

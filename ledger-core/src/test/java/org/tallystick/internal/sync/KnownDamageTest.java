@@ -35,7 +35,13 @@ class KnownDamageTest extends RepairBench {
 
     private void reopen(boolean hurried) {
         node.close();
-        SoloLedger solo = new SoloLedger().storage(disk).transport(peers).onStoreDamage(told::add);
+        SoloLedger solo = new SoloLedger()
+                .storage(disk)
+                .transport(peers)
+                .onStoreDamage(damage -> {
+                    throw new IllegalStateException("a listener that fails keeps nothing from the next one");
+                })
+                .onStoreDamage(told::add);
         node = (hurried ? solo.runtime((name, fault) -> hurried(new SystemRuntime(name, fault))) : solo).openReviving();
         assertThat(node.ready()).succeedsWithin(Duration.ofSeconds(20));
     }

@@ -43,7 +43,7 @@ public final class SoloLedger {
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Transport transport = new NoTransport();
     private NodeConfig.RuntimeFactory runtime = SystemRuntime::new;
-    private Consumer<StoreDamage> onStoreDamage = now -> {};
+    private final List<Consumer<StoreDamage>> onStoreDamage = new ArrayList<>();
     private boolean hasAbsentValidator;
     private Optional<Governance> governance = Optional.empty();
 
@@ -115,7 +115,7 @@ public final class SoloLedger {
 
     /** Sets who is told of damage, by {@link #openReviving}. */
     public SoloLedger onStoreDamage(Consumer<StoreDamage> value) {
-        onStoreDamage = value;
+        onStoreDamage.add(value);
         return this;
     }
 
@@ -166,11 +166,11 @@ public final class SoloLedger {
 
     /** Opens a node for good: when its store fails, so does the ledger. */
     public static Ledger open(NodeConfig config, Retention retention) {
-        return NodeSupervisor.open(config, retention, now -> {}, Optional.empty(), List.of(), false);
+        return NodeSupervisor.open(config, retention, List.of(), List.of(), List.of(), false);
     }
 
     /** Opens it as a node that goes on when its disk works again. */
     public Ledger openReviving() {
-        return NodeSupervisor.open(config(), Retention.ARCHIVE, onStoreDamage, Optional.empty(), List.of(), true);
+        return NodeSupervisor.open(config(), Retention.ARCHIVE, onStoreDamage, List.of(), List.of(), true);
     }
 }
