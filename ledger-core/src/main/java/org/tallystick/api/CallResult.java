@@ -2,6 +2,7 @@ package org.tallystick.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
@@ -15,18 +16,41 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
- * What became of a call that was made with a record.
+ * What became of a call that was made with a record: its answer, its events and its receipt. Immutable.
  *
- * @param submitted whether it is final, and with which receipt
- * @param call the call
- * @param records those of its contract
- * @param others those of contracts and versions that may have reverted it or announced something
+ * @param <R> the type of the contract's answer
  */
-public record CallResult<R>(
-        SubmitResult submitted,
-        Call<R> call,
-        ContractCodec records,
-        Function<ContractId, Optional<ContractCodec>> others) {
+public final class CallResult<R> {
+    private final SubmitResult submitted;
+    private final Call<R> call;
+    private final ContractCodec codec;
+    /** The codecs of other contracts and versions, which may have reverted the call or emitted events. */
+    private final Function<ContractId, Optional<ContractCodec>> others;
+
+    /**
+     * Interprets the result of a transaction. {@link AccountClient} does this for the calls that it sends.
+     *
+     * @param call what the transaction carried
+     * @param state of the ledger to which it was submitted
+     * @throws IllegalArgumentException when the ledger lists no contract with the call
+     */
+    public CallResult(SubmitResult submitted, Call<R> call, LedgerState state) {
+        this.submitted = Objects.requireNonNull(submitted, "submitted");
+        this.call = call;
+        this.codec = state.codec(call.getClass());
+        this.others = state::codec;
+    }
+
+    /** Whether the call is final, and with which receipt. */
+    public SubmitResult submitted() {
+        return submitted;
+    }
+
+    /** The call. */
+    public Call<R> call() {
+        return call;
+    }
+
     /**
      * The contract's answer.
      *
@@ -37,9 +61,9 @@ public record CallResult<R>(
         try {
             if (submitted instanceof SubmitResult.Final ended
                     && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
-                throw RevertedException.of(reverted, records, others);
+                throw RevertedException.of(reverted, codec, others);
             }
-            return records.answer(call, submitted.resultOrThrow());
+            return codec.answer(call, submitted.resultOrThrow());
         } catch (MalformedException e) {
             throw new LedgerException("the answer to " + call + " cannot be read: " + e.getMessage(), e);
         }
@@ -54,20 +78,20 @@ public record CallResult<R>(
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receiptOrThrow().events()) {
-            knowing(event.contract(), event.name(), records, others).ifPresent(known -> events.add(read(known, event)));
+            knowing(event.contract(), event.name(), codec, others).ifPresent(known -> events.add(read(known, event)));
         }
         return events;
     }
 
-    /** The records with an event or a reason: the caller's own, where they have it. */
+    /** The codec that knows an event or a reason; the caller's own is preferred. */
     static Optional<ContractCodec> knowing(
             ContractId contract, String name, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
         return own.id().equals(contract) && own.knows(name) ? Optional.of(own) : others.apply(contract);
     }
 
-    static Event read(ContractCodec records, ContractEvent event) {
+    static Event read(ContractCodec codec, ContractEvent event) {
         try {
-            return records.event(event);
+            return codec.event(event);
         } catch (MalformedException e) {
             throw new LedgerException(
                     "event " + event.name() + " of " + event.contract() + " cannot be read with the"

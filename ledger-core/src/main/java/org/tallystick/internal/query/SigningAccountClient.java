@@ -57,7 +57,7 @@ public record SigningAccountClient(
                                         .map(one -> ledger.attachments().deposit(id, one.getKey()))
                                         .toArray(CompletableFuture<?>[]::new))
                                 .thenCompose(deposited -> send.get()))
-                .thenApply(result -> new CallResult<>(result, call, records, ledger.state()::codec));
+                .thenApply(result -> new CallResult<>(result, call, ledger.state()));
     }
 
     @Override

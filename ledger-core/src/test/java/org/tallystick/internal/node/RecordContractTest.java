@@ -153,8 +153,7 @@ class RecordContractTest {
     @Test
     void whatDidNotBecomeFinalIsNoRevert() {
         var unknown = new SubmitResult.Indeterminate(Hash.ZERO, "the node was closed");
-        var result = new CallResult<>(
-                unknown, new Bell.Ring(asset), ledger.state().codec(Bell.Ring.class), ledger.state()::codec);
+        var result = new CallResult<>(unknown, new Bell.Ring(asset), ledger.state());
         assertThatExceptionOfType(SubmitException.class)
                 .isThrownBy(result::resultOrThrow)
                 .returns(unknown, SubmitException::result);
