@@ -17,6 +17,9 @@ import org.tallystick.model.SafeText;
 public record RecordValue(RecordType type, List<Object> values) {
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./-]*");
 
+    /** The parentheses keep it apart from every text: a text with them is quoted. */
+    private static final String ABSENT = "(none)";
+
     /** Checks the number of values. */
     public RecordValue {
         values = List.copyOf(values);
@@ -28,15 +31,16 @@ public record RecordValue(RecordType type, List<Object> values) {
 
     /**
      * Any value of a record as one line for people. A text of more than a plain word is {@linkplain SafeText#quote quoted},
-     * so that it can pass neither for further fields nor for the sentence around it.
+     * so that it can pass neither for further fields nor for the sentence around it. An {@code Optional} shows as its
+     * value, or as {@code (none)}.
      */
     public static String show(Object value) {
         if (value instanceof String text) {
             return PLAIN_WORD.matcher(text).matches() ? text : SafeText.quote(text);
         } else if (value instanceof List<?> items) {
             return items.stream().map(RecordValue::show).collect(Collectors.joining(", ", "[", "]"));
-        } else if (value instanceof Optional<?> maybe && maybe.isPresent()) {
-            return "Optional[" + show(maybe.get()) + "]";
+        } else if (value instanceof Optional<?> maybe) {
+            return maybe.map(RecordValue::show).orElse(ABSENT);
         }
         return SafeText.line(String.valueOf(value));
     }
