@@ -13,5 +13,5 @@ import org.tallystick.model.NodeId;
  * @param code the reason
  * @param text the reason in words, as sent to or by the other side; a peer's text is not to be trusted
  */
-public record ConnectionRejection(
+record ConnectionRejection(
         long atMillis, String address, Optional<NodeId> peer, boolean byUs, DisconnectReason code, String text) {}

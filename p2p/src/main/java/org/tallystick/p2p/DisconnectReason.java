@@ -1,7 +1,7 @@
 package org.tallystick.p2p;
 
 /** The reason why a node ends or rejects a connection, as sent to the peer and shown in {@link ConnectionRejection}. */
-public enum DisconnectReason {
+enum DisconnectReason {
     /** A code that this version does not know; the text says more. */
     OTHER(0, false),
     /** The node is closing. */

@@ -19,7 +19,7 @@ import org.tallystick.spi.transport.Topic;
  * A running transport over TCP. It has one thread of its own, on which the listener is called; TLS handshakes run on the
  * parallel executor of the runtime, and host names are looked up on a serial one.
  */
-public final class NettyNetwork implements Network {
+final class NettyNetwork implements Network {
     private static final Logger LOG = LoggerFactory.getLogger(NettyNetwork.class);
     private static final long INBOX_BYTES = 72L << 20;
 
@@ -125,7 +125,7 @@ public final class NettyNetwork implements Network {
     }
 
     /** The last connections that were rejected, by this node or by others, the oldest first; at most 64. */
-    public List<ConnectionRejection> rejections() {
+    List<ConnectionRejection> rejections() {
         return rejections.list();
     }
 

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Transport;
@@ -28,7 +29,7 @@ public final class NettyTransport implements Transport {
      * Listens on an address.
      *
      * @param host a name or an IP address of this machine; {@code 0.0.0.0} or {@code ::} for all of them
-     * @param port 0 lets the system choose one, see {@link NettyNetwork#listenAddress()}
+     * @param port 0 lets the system choose one, see {@link Network#listenAddress()}
      */
     public static NettyTransport listen(String host, int port) {
         return listen(InetSocketAddress.createUnresolved(host, port));
@@ -114,7 +115,7 @@ public final class NettyTransport implements Transport {
      * @throws TransportException when the address is in use or does not belong to this machine
      */
     @Override
-    public NettyNetwork open(NetworkContext context, NetworkListener listener) {
+    public Network open(NetworkContext context, NetworkListener listener) {
         return new NettyNetwork(settings, InetAddress::getAllByName, context, listener);
     }
 

@@ -3,7 +3,7 @@ package org.tallystick.p2p;
 /**
  * The resource limits of a transport. Each limit says what happens at it; none may be zero or negative.
  *
- * @param maxPeers connections that are up; further ones are rejected with {@link DisconnectReason#FULL}
+ * @param maxPeers connections that are up; further ones are rejected with the reason {@code FULL}
  * @param maxHandshakes inbound connections that are not up yet, and TLS handshakes begun in a second; as many again are
  *     kept for addresses of validators and those given to this node. A further connection takes the place of one from the
  *     address that uses the most

@@ -24,9 +24,9 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
-import org.tallystick.p2p.NettyNetwork;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
@@ -55,7 +55,7 @@ public class RoundTripBenchmark {
         private final CountDownLatch connected = new CountDownLatch(1);
         private final BiConsumer<NodeId, byte[]> heard;
         private final SystemRuntime runtime;
-        private final NettyNetwork network;
+        private final Network network;
 
         End(int number, List<InetSocketAddress> others, BiConsumer<NodeId, byte[]> heard) {
             this.heard = heard;

@@ -1,6 +1,5 @@
 package org.tallystick.consensus.bft;
 
-import java.util.Map;
 import java.util.TreeMap;
 import org.tallystick.spi.consensus.Effect;
 
@@ -84,10 +83,5 @@ final class BftEquivocationDetector {
                 emit("finalize-and-nullify", other, vote);
             }
         }
-    }
-
-    /** For tests of bounds. */
-    Map<Long, Certificate> archived() {
-        return archive;
     }
 }

@@ -14,7 +14,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
  * votes or proposals, two different finalize votes, or finalize and nullify, of one view (rule: Faults that can be proven).
  * Notarize and nullify of one view is legal. Stateless.
  */
-public final class BftEvidence implements EvidenceVerifier {
+final class BftEvidence implements EvidenceVerifier {
     /** Two different blocks proposed in the view that the validator led. */
     public static final String TWO_PROPOSALS = "two-proposals";
 
