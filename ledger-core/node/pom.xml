@@ -36,6 +36,11 @@
       <artifactId>tallystick-projection</artifactId>
     </dependency>
     <dependency>
+      <!-- The database of a node that has no database.url. -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-gateway</artifactId>
     </dependency>

@@ -25,8 +25,10 @@
       <artifactId>tallystick-ledger-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for hosts whose database is H2. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
