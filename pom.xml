@@ -854,6 +854,8 @@
                     <excludes>
                       <exclude>org.tallystick.internal</exclude>
                       <exclude>org.tallystick.consensus.internal</exclude>
+                      <exclude>org.tallystick.gateway.internal</exclude>
+                      <exclude>org.tallystick.node.internal</exclude>
                       <exclude>org.tallystick.node.cli</exclude>
                     </excludes>
                   </parameter>

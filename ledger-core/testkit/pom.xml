@@ -57,4 +57,33 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Only these types of the kit are promised; see ledger-core/docs/reference/compatibility.md. -->
+      <id>api-check</id>
+      <activation>
+        <property>
+          <name>last.release</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <configuration>
+              <parameter>
+                <includes>
+                  <include>org.tallystick.testkit.ContractBench</include>
+                  <include>org.tallystick.testkit.ContractRules</include>
+                  <include>org.tallystick.testkit.ReleasedSchemas</include>
+                </includes>
+              </parameter>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -35,10 +35,7 @@ public abstract class ArchitectureContract {
     }
 
     @Test
-    void showsNoThirdPartyType() {
-        check(classes()
-                .that()
-                .resideOutsideOfPackage("org.tallystick.internal..")
-                .should(new ExposedTypes()));
+    void showsNoThirdPartyOrInternalType() {
+        check(classes().that().resideOutsideOfPackage("..internal..").should(new ExposedTypes()));
     }
 }

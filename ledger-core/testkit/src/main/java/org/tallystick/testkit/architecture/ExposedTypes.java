@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A public type shows only types of Java and of Tallystick in what its callers can see: supertypes, fields, parameters,
- * results, exceptions. So a library behind it can be replaced without anyone's code changing.
+ * A public type shows only types of Java and of Tallystick's API in what its callers can see: supertypes, fields, parameters,
+ * results, exceptions. So a library or an internal class behind it can be replaced without anyone's code changing.
  */
 final class ExposedTypes extends ArchCondition<JavaClass> {
     ExposedTypes() {
-        super("show callers only types of Java and of Tallystick");
+        super("show callers only types of Java and of Tallystick's API");
     }
 
     @Override
@@ -51,7 +51,7 @@ final class ExposedTypes extends ArchCondition<JavaClass> {
                 .filter(ExposedTypes::foreign)
                 .distinct()
                 .forEach(type -> events.add(SimpleConditionEvent.violated(
-                        owner, where + " shows " + type.getName() + "; instead, keep it behind a type of our own")));
+                        owner, where + " shows " + type.getName() + "; instead, keep it behind a type of the API")));
     }
 
     private static boolean foreign(JavaClass type) {
@@ -59,7 +59,7 @@ final class ExposedTypes extends ArchCondition<JavaClass> {
         boolean known = type.isPrimitive()
                 || name.startsWith("java.")
                 || name.startsWith("javax.")
-                || name.startsWith("org.tallystick.");
+                || (name.startsWith("org.tallystick.") && !name.contains(".internal."));
         return !known || type.isAssignableTo("com.google.protobuf.MessageLite");
     }
 
