@@ -131,7 +131,7 @@ public final class LedgerBuilder {
      * and keeps what it has until that is erased.
      *
      * @param organisations names as in {@code DataClass}, or {@code "*"} for all; added to those of earlier calls
-     * @throws IllegalArgumentException for a text that {@linkplain Names is no name}, or more than 63 in all
+     * @throws IllegalArgumentException for a text that {@linkplain org.tallystick.model.Validator is no name}, or more than 63 in all
      */
     public LedgerBuilder holdFor(String... organisations) {
         for (String name : organisations) {

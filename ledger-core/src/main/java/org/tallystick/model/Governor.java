@@ -6,7 +6,7 @@ import org.tallystick.internal.text.Names;
 /**
  * An organisation that decides on changes of validators and parameters, together with others.
  *
- * @param name for people, by the rule of {@link Names}
+ * @param name for people, by the same rule as a {@link Validator}'s
  * @param account proposes and approves changes in its name
  * @param recoveryKey signs recoveries in its name, of the epochs in which it governs; kept offline, and used for nothing else
  */

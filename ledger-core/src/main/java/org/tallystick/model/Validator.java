@@ -6,7 +6,7 @@ import org.tallystick.internal.text.Names;
 /**
  * A member of a validator set.
  *
- * @param name for people, by the rule of {@link Names}
+ * @param name for people: 1 to 64 bytes of UTF-8, Latin letters and digits with single marks (space . _ - ') between them
  * @param key the key its votes are signed with
  * @param node the node that speaks for it on the network
  */

@@ -30,7 +30,11 @@ public final class SchemaDecoder {
         return schema;
     }
 
-    /** The bytes of a call or query of this schema; throws as {@link ValueCodec#write}. */
+    /**
+     * The bytes of a call or query of this schema.
+     *
+     * @throws IllegalArgumentException when a value does not fit its field
+     */
     @SuppressWarnings("unchecked")
     public Bytes encode(RecordValue request) {
         FieldType named = new FieldType.Variant(List.of(request.type()));

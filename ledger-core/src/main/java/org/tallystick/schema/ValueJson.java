@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.internal.schema.Binding;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -17,7 +16,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** The JSON form of the values of {@link Binding#GENERIC}; {@code ledger-core/docs/start/http.md} specifies it. */
+/** The JSON form of values as a {@link RecordValue} holds them; {@code ledger-core/docs/start/http.md} specifies it. */
 public final class ValueJson {
     /** The member that names the record where several are possible. */
     public static final String TYPE = "_type";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.Topic;
 import org.tallystick.spi.transport.TransportException;
@@ -61,7 +62,7 @@ class LifeCycleTest extends TransportTestBase {
 
     @Test
     void closingFromTheListenerIsRefusedInsteadOfWaitingForEver() {
-        AtomicReference<NettyNetwork> network = new AtomicReference<>();
+        AtomicReference<Network> network = new AtomicReference<>();
         AtomicReference<Throwable> thrown = new AtomicReference<>();
         SystemRuntime runtime = closing(new SystemRuntime("closer", (thread, e) -> {}));
         RecordingListener listener = new RecordingListener() {

@@ -56,7 +56,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "en", value = "Admit the organisation {name}.")
     @Label(in = "nl", value = "Laat de organisatie {name} toe.")
     public record AdmitOrganisation(@Published @MaxBytes(64) String name) implements Call<Void> {
-        /** Rejects what is no {@linkplain Names name}. */
+        /** Rejects what is no {@linkplain org.tallystick.model.Validator name}. */
         public AdmitOrganisation {
             Names.require(name, "an organisation's name");
         }
