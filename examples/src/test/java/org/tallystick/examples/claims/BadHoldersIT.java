@@ -15,7 +15,6 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Deposit;
@@ -33,7 +32,7 @@ class BadHoldersIT extends Holders {
     @Test
     void withoutCustodyOrWithAnothersNoCallNamesAnAttachment() {
         Attachment<Bill> bill = bill(0);
-        nodes[TOWN].attachments().deposit(id(PARENT), bill).join();
+        node(TOWN).attachments().deposit(id(PARENT), bill).join();
         Deposit real = bill.deposit();
         DepositTerms stolen = new DepositTerms(
                 "Bill",
@@ -43,8 +42,8 @@ class BadHoldersIT extends Holders {
                 Optional.empty(),
                 real.terms().validUntil());
         IntFunction<TransactionSignature> by = node -> new TransactionSignature(
-                key(node).publicKey(),
-                key(node).sign(real.message(nodes[TOWN].chainId()).toArray()));
+                nodeKey(node).publicKey(),
+                nodeKey(node).sign(real.message(node(TOWN).chainId()).toArray()));
         Stream.concat(
                         Stream.of(new Deposit(stolen, real.root(), real.custody())),
                         Stream.of(List.of(TOWN, TOWN), List.of(TOWN, AUDITOR), List.of(NEIGHBOUR, ARCHIVE))
@@ -60,9 +59,9 @@ class BadHoldersIT extends Holders {
                 });
         assertThatThrownBy(() -> call(COURT, new Claim(bill, Amount.ZERO))).hasMessageContaining("another sender");
         assertThatThrownBy(() -> call(COURT, new Confirm(0))).hasMessageContaining("Only a holder");
-        nodes[NEIGHBOUR].close();
-        nodes[ARCHIVE].close();
-        until(() -> nodes[TOWN].operations().peers().isEmpty());
+        cluster.stop(NEIGHBOUR);
+        cluster.stop(ARCHIVE);
+        until(() -> node(TOWN).operations().peers().isEmpty());
         assertThatThrownBy(() -> claim(0)).hasMessageContaining("too few holders");
     }
 
@@ -70,14 +69,14 @@ class BadHoldersIT extends Holders {
     void oneThatKeepsOnlyTheCommitmentOrOffersOtherBytesIsNamedAndPassedOver() throws Exception {
         Hash id = claim(0);
         Hash other = claim(5);
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         Files.delete(file(ARCHIVE, id).orElseThrow());
         Path swapped = file(ARCHIVE, other).orElseThrow();
         Files.move(swapped, Path.of(swapped.toString().replace(other.toHex(), id.toHex())));
         open(ARCHIVE);
-        until(() -> nodes[TOWN].attachments().audit(other).isEmpty());
+        until(() -> node(TOWN).attachments().audit(other).isEmpty());
         Files.delete(file(NEIGHBOUR, id).orElseThrow());
-        assertThat(nodes[TOWN].attachments().audit(id))
+        assertThat(node(TOWN).attachments().audit(id))
                 .extracting(Custodian::organisation)
                 .containsExactly("neighbour", "archive");
         openAuditor();
@@ -91,14 +90,14 @@ class BadHoldersIT extends Holders {
     void aNodeThatIsNoHolderGetsNothingWithoutAReadersKeyOrAfterItsRoleHasEnded() throws Exception {
         Hash id = claim(1_000_000);
         openAuditor();
-        assertThat(nodes[AUDITOR].attachments().audit(id)).hasSize(3);
-        assertThatThrownBy(() -> nodes[AUDITOR].attachments().read(id, id(PARENT), "", COURT))
+        assertThat(node(AUDITOR).attachments().audit(id)).hasSize(3);
+        assertThatThrownBy(() -> node(AUDITOR).attachments().read(id, id(PARENT), "", COURT))
                 .hasMessageContaining("needs the reader's keys");
         InputStream remote = read(AUDITOR, id).scan().open();
         InputStream local = read(TOWN, id).scan().open();
         assertThat(remote.readNBytes(100_000)).hasSize(100_000);
-        decide(new AccessContract.Revoke(new AccessContract.Holder("caseworker", id(OFFICER), "town")));
-        until(() -> Stream.of(nodes).map(Ledger::head).distinct().count() == 1);
+        cluster.decide(new AccessContract.Revoke(new AccessContract.Holder("caseworker", id(OFFICER), "town")));
+        cluster.awaitSameHead();
         Stream.of(local, remote)
                 .forEach(in -> assertThatThrownBy(in::readAllBytes).hasMessageContaining("may not read"));
     }
@@ -106,8 +105,8 @@ class BadHoldersIT extends Holders {
     @Test
     void aTransferOutlivesARestartOfItsHolder() throws Exception {
         Hash id = claim(1_000_000);
-        nodes[NEIGHBOUR].close();
-        nodes[ARCHIVE].close();
+        cluster.stop(NEIGHBOUR);
+        cluster.stop(ARCHIVE);
         openAuditor();
         InputStream scan = read(AUDITOR, id).scan().open();
         scan.skipNBytes(400_000);
@@ -118,7 +117,7 @@ class BadHoldersIT extends Holders {
     @Test
     void aFloodThatNoCallNamesMeetsItsQuotaAndIsGoneAfterAnHour() {
         List<Boolean> taken = IntStream.range(0, 520)
-                .mapToObj(i -> nodes[NEIGHBOUR]
+                .mapToObj(i -> node(NEIGHBOUR)
                         .attachments()
                         .deposit(id(COURT), bill(0).keptFor("town"))
                         .handle((done, fault) -> fault == null))
@@ -129,8 +128,8 @@ class BadHoldersIT extends Holders {
         assertThat(Collections.frequency(taken, true)).isEqualTo(500);
         Hash stays = claim(0);
         later(Duration.ofMinutes(61), TOWN, NEIGHBOUR);
-        until(() -> nodes[TOWN].attachments().usage().count() == 1
-                && nodes[NEIGHBOUR].attachments().usage().count() == 1);
+        until(() -> node(TOWN).attachments().usage().count() == 1
+                && node(NEIGHBOUR).attachments().usage().count() == 1);
         assertThat(read(NEIGHBOUR, stays).child()).isEqualTo(CHILD);
     }
 
@@ -138,22 +137,22 @@ class BadHoldersIT extends Holders {
     @Test
     void aCopyFromBeforeTheOrderIsErasedBeforeItServesThoughNoReceiptCanShowThatItExists() throws Exception {
         Hash id = claim(0);
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         try (Stream<Path> all = Files.walk(home(ARCHIVE))) {
             for (Path one : all.toList()) {
                 Files.copy(one, directory.resolve("copy").resolve(home(ARCHIVE).relativize(one)));
             }
         }
         open(ARCHIVE);
-        LedgerAttachments.OpenAttachment stillOpen = nodes[TOWN].attachments().read(id, id(PARENT), "");
+        LedgerAttachments.OpenAttachment stillOpen = node(TOWN).attachments().read(id, id(PARENT), "");
         awaitMissing(erase(id));
         assertThatThrownBy(() -> stillOpen.disclose("iban")).hasMessageContaining("erased");
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         Files.move(home(ARCHIVE), directory.resolve("honest"));
         Files.move(directory.resolve("copy"), home(ARCHIVE));
         assertThat(file(ARCHIVE, id)).isPresent();
         open(ARCHIVE);
-        until(() -> nodes[ARCHIVE].health().describe().contains("declare-loss="));
+        until(() -> node(ARCHIVE).health().describe().contains("declare-loss="));
         until(() -> file(ARCHIVE, id).isEmpty());
         assertThatThrownBy(() -> read(ARCHIVE, id)).hasMessageContaining("erased by order 1");
     }

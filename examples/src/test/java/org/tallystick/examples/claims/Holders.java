@@ -5,9 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -17,9 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -32,7 +27,6 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
@@ -48,9 +42,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.claims.SchoolCosts.Bill;
 import org.tallystick.examples.claims.SchoolCosts.Claim;
@@ -58,16 +50,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
-import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
-import org.tallystick.model.Validator;
-import org.tallystick.p2p.NettyTransport;
-import org.tallystick.storage.attachments.FileAttachmentStore;
-import org.tallystick.storage.attachments.FileKeyVault;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** A closed ledger on sockets and disks: town, neighbour and archive hold bills, the auditor does not. Only the town validates. */
 @Timeout(180)
@@ -76,8 +61,7 @@ public abstract class Holders {
     protected static final int NEIGHBOUR = 1;
     protected static final int ARCHIVE = 2;
     protected static final int AUDITOR = 3;
-    static final List<String> NAMES = List.of("town", "neighbour", "archive", "auditor");
-    static final PrivateKey GOVERNOR = key(20);
+
     static final PrivateKey OFFICER = key(21);
     static final PrivateKey PARENT = key(22);
     static final PrivateKey COURT = key(23);
@@ -87,21 +71,7 @@ public abstract class Holders {
     @TempDir
     protected Path directory;
 
-    protected final Ledger[] nodes = new Ledger[4];
-    private final int[] ports = new Random()
-            .ints(1_000, 10_000, 20_000)
-            .distinct()
-            .filter(Holders::isFree)
-            .limit(4)
-            .toArray();
-
-    private static boolean isFree(int port) {
-        try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
+    protected LocalCluster cluster;
 
     static PrivateKey key(int number) {
         return PrivateKey.fromSeed(Arrays.copyOf(new byte[] {(byte) number}, 32));
@@ -111,83 +81,75 @@ public abstract class Holders {
         return AccountCodec.idOf(key.publicKey());
     }
 
-    Path home(int node) {
-        return directory.resolve(NAMES.get(node));
+    PrivateKey nodeKey(int node) {
+        return cluster.identity(node).nodeKey();
     }
 
+    protected Ledger node(int node) {
+        return cluster.node(node);
+    }
+
+    Path home(int node) {
+        return cluster.directory(node);
+    }
+
+    /** Starts or restarts a node that consents to hold for the town. */
     void open(int node, UnaryOperator<LedgerBuilder> more) {
-        Stream.ofNullable(nodes[node]).forEach(Ledger::close);
-        Genesis genesis = Genesis.builder("claims", BftEngine.NAME, Instant.EPOCH)
-                .validator(new Validator(
-                        "town", key(10).publicKey(), new NodeId(key(TOWN).publicKey())))
-                .closedNetwork()
-                .governance(new Governance(List.of(new Governor("council", id(GOVERNOR), GOVERNOR.publicKey())), 1, 1))
-                .contract(AttachmentsContract.ID, 1)
-                .contract(new SchoolCosts().ref())
-                .build();
-        Path home = home(node);
-        char[] passphrase = "a passphrase".toCharArray();
-        nodes[node] = more.apply(Ledger.builder()
-                        .genesis(genesis)
-                        .identity(Identity.of(key(node), Optional.of(key(10 + node))))
-                        .contract(new SchoolCosts())
-                        .engine(new BftEngine())
-                        .storage(RocksDbStorage.at(home.resolve("store")))
-                        .transport(NettyTransport.listen("127.0.0.1", ports[node])
-                                .bootstrap(IntStream.of(ports)
-                                        .mapToObj(port -> new InetSocketAddress("127.0.0.1", port))
-                                        .toList()))
-                        .holdFor("town")
-                        .attachments(
-                                FileAttachmentStore.at(home.resolve("attachments")),
-                                FileKeyVault.at(home.resolve("vault"), passphrase)))
-                .open();
+        cluster.start(node, builder -> more.apply(builder.holdFor("town")));
     }
 
     protected void open(int node) {
-        open(node, same -> same);
+        open(node, UnaryOperator.identity());
     }
 
     @BeforeEach
     void found() {
+        cluster = LocalCluster.in(directory)
+                .validators(1)
+                .outsiders(3)
+                .names("town", "neighbour", "archive", "auditor")
+                .governors("council")
+                .genesis(Genesis.Builder::closedNetwork)
+                .builtInContracts(AttachmentsContract.ID)
+                .contract(new SchoolCosts())
+                .found();
         open(TOWN);
         List<Call<?>> calls = new ArrayList<>();
         for (int node = 1; node < 4; node++) {
             calls.addAll(List.of(
-                    new MembersContract.AdmitOrganisation(NAMES.get(node)),
+                    new MembersContract.AdmitOrganisation(cluster.name(node)),
                     new MembersContract.AdmitNode(
-                            NAMES.get(node), new NodeId(key(node).publicKey()))));
+                            cluster.name(node), cluster.identity(node).nodeId())));
         }
-        Stream.of(OFFICER, PARENT, COURT).forEach(one -> calls.add(new MembersContract.AdmitAccount("town", id(one))));
+        Stream.of(OFFICER, PARENT, COURT)
+                .forEach(person -> calls.add(new MembersContract.AdmitAccount("town", id(person))));
         Map.of("controller", OFFICER, "caseworker", OFFICER, "legal-hold", COURT)
-                .forEach((role, one) -> calls.add(new AccessContract.Grant(
-                        new AccessContract.Holder(role, id(one), "town"), AccessContract.Terms.UNLIMITED)));
-        decide(calls.toArray(Call<?>[]::new));
-        AccountClient controller = nodes[TOWN].account(OFFICER);
+                .forEach((role, person) -> calls.add(new AccessContract.Grant(
+                        new AccessContract.Holder(role, id(person), "town"), AccessContract.Terms.UNLIMITED)));
+        cluster.decide(calls.toArray(Call<?>[]::new));
+        AccountClient controller = node(TOWN).account(OFFICER);
         List<PublicKey> nodeKeys = holderKeys();
-        Instant until = nodes[TOWN].now().plus(Duration.ofDays(365));
+        Instant until = node(TOWN).now().plus(Duration.ofDays(365));
         DataClass benefits = new DataClass("town", "benefits");
         controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join().resultOrThrow();
         controller
                 .call(new AllowReading(benefits, new ReadGrant("caseworker", "assessment", until)))
                 .join()
                 .resultOrThrow();
-        long height = nodes[TOWN].head().height();
+        long height = node(TOWN).head().height();
         open(NEIGHBOUR);
         open(ARCHIVE);
-        until(() -> Stream.of(nodes)
-                .limit(3)
+        until(() -> cluster.nodes().stream()
                 .allMatch(node ->
                         node.operations().peers().size() == 2 && node.head().height() >= height));
-        until(() -> Stream.of(nodes)
-                .limit(3)
+        until(() -> cluster.nodes().stream()
                 .allMatch(node ->
                         node.query(new RulesOf(benefits)).join().invited().isEmpty()));
     }
 
     @AfterEach
     void close() {
-        Stream.of(nodes).filter(Objects::nonNull).forEach(Ledger::close);
+        cluster.close();
     }
 
     protected static void until(Callable<Boolean> condition) {
@@ -195,11 +157,7 @@ public abstract class Holders {
     }
 
     <R> R call(PrivateKey sender, Call<R> call) {
-        return nodes[TOWN].account(sender).call(call).join().resultOrThrow();
-    }
-
-    void decide(Call<?>... calls) {
-        call(GOVERNOR, new GovernanceContract.Propose(nodes[TOWN].governance().proposal(calls)));
+        return node(TOWN).account(sender).call(call).join().resultOrThrow();
     }
 
     static Attachment<Bill> bill(int scanBytes) {
@@ -211,7 +169,7 @@ public abstract class Holders {
         Hash commitment = call(PARENT, new Claim(bill(scanBytes), Amount.of(5_000)));
         until(() -> IntStream.range(0, 3)
                 .allMatch(node -> file(node, commitment).isPresent()
-                        && nodes[node].query(new EntryOf(commitment)).join().isPresent()));
+                        && node(node).query(new EntryOf(commitment)).join().isPresent()));
         return commitment;
     }
 
@@ -223,9 +181,9 @@ public abstract class Holders {
         call(OFFICER, new SetClass(BENEFITS, 365, hours, holderKeys()));
     }
 
-    static List<PublicKey> holderKeys() {
+    List<PublicKey> holderKeys() {
         return Stream.of(TOWN, NEIGHBOUR, ARCHIVE)
-                .map(node -> key(node).publicKey())
+                .map(node -> nodeKey(node).publicKey())
                 .toList();
     }
 
@@ -238,7 +196,7 @@ public abstract class Holders {
     }
 
     protected void declareLossOfVault(int node) throws IOException {
-        nodes[node].close();
+        cluster.stop(node);
         Files.delete(home(node).resolve("vault"));
         String code = lossCodeIn(catchThrowable(() -> open(node)).getMessage());
         open(node, builder -> builder.declareLoss(code));
@@ -253,7 +211,7 @@ public abstract class Holders {
     }
 
     protected void awaitMissing(long order, String... organisations) {
-        until(() -> nodes[TOWN]
+        until(() -> node(TOWN)
                 .query(new ReceiptOf(order))
                 .join()
                 .filter(receipt -> receipt.missing().stream()
@@ -264,23 +222,23 @@ public abstract class Holders {
     }
 
     Bill read(int node, Hash commitment) {
-        return nodes[node]
+        return node(node)
                 .attachments()
                 .read(commitment, id(OFFICER), "assessment", OFFICER)
                 .as(Bill.class);
     }
 
     void openAuditor() {
-        long height = nodes[TOWN].head().height();
+        long height = node(TOWN).head().height();
         open(AUDITOR);
-        until(() -> nodes[AUDITOR].head().height() >= height
-                && nodes[AUDITOR].operations().peers().size()
-                        == nodes[TOWN].operations().peers().size());
+        until(() -> node(AUDITOR).head().height() >= height
+                && node(AUDITOR).operations().peers().size()
+                        == node(TOWN).operations().peers().size());
     }
 
     /** Opens the holders again, with their clocks ahead. */
     void later(Duration by, int... which) {
-        close();
+        cluster.stopAll();
         IntStream.of(which).forEach(node -> open(node, builder -> builder.clock(Clock.offset(Clock.systemUTC(), by))));
     }
 }

@@ -43,7 +43,7 @@ class PersonalDataIT extends Holders {
     @Test
     void aBillIsHeldEncryptedReadForAPurposeAndShownInPart() throws Exception {
         Path file = Files.write(directory.resolve("scan"), AesGcm.random(10_000_000));
-        Ledger ledger = nodes[TOWN];
+        Ledger ledger = node(TOWN);
         AccountClient parent = ledger.account(PARENT);
         AccountId caseworker = id(OFFICER);
         Bill bill = new Bill("Saartje Jansen", "NL00TEST0123456789", () -> Files.newInputStream(file));
@@ -54,7 +54,7 @@ class PersonalDataIT extends Holders {
         assertThat(Sha256.hash(read.scan().open().readAllBytes())).isEqualTo(Sha256.hash(Files.readAllBytes(file)));
         assertThatThrownBy(() -> ledger.attachments().read(id, caseworker, "curiosity"))
                 .hasMessageContaining("may not read");
-        assertThatThrownBy(() -> ledger.attachments().read(id, id(GOVERNOR), "assessment"))
+        assertThatThrownBy(() -> ledger.attachments().read(id, id(cluster.governorKey(0)), "assessment"))
                 .hasMessageContaining("may not read");
         Disclosure iban = ledger.attachments().read(id, parent.id(), "").disclose("iban");
         assertThat(iban.isOf(id)).isTrue();
@@ -69,7 +69,7 @@ class PersonalDataIT extends Holders {
                                 iban.terms())
                         .isOf(id))
                 .isFalse();
-        close();
+        cluster.stopAll();
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path one : all.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(one, StandardCharsets.ISO_8859_1).contains(CHILD))
@@ -83,9 +83,9 @@ class PersonalDataIT extends Holders {
     void aPersonSeesWhoHasReadAtAnyHolderAndTheDaysRootIsOnTheLedger() {
         Hash id = claim(0);
         read(NEIGHBOUR, id);
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         LedgerAttachments.Holding mine =
-                nodes[TOWN].attachments().about(id(PARENT), Optional.empty()).get(0);
+                node(TOWN).attachments().about(id(PARENT), Optional.empty()).get(0);
         assertThat(mine.readings())
                 .singleElement()
                 .matches(
@@ -93,10 +93,10 @@ class PersonalDataIT extends Holders {
         assertThat(mine.unanswered()).extracting(Custodian::organisation).containsExactly("archive");
         later(Duration.ofDays(2), TOWN, NEIGHBOUR);
         long day = AttachmentsContract.dayOf(mine.readings().get(0).at());
-        assertThat(nodes[NEIGHBOUR].attachments().readings(LocalDate.ofEpochDay(day)))
+        assertThat(node(NEIGHBOUR).attachments().readings(LocalDate.ofEpochDay(day)))
                 .isEqualTo(mine.readings());
-        until(() -> nodes[TOWN]
-                .query(new LogRootOf(id(key(NEIGHBOUR)), day))
+        until(() -> node(TOWN)
+                .query(new LogRootOf(id(nodeKey(NEIGHBOUR)), day))
                 .join()
                 .equals(Optional.of(new LogRoot(
                         1, MerkleTree.leafHash(mine.readings().get(0).line())))));
@@ -111,11 +111,11 @@ class PersonalDataIT extends Holders {
         assertThatThrownBy(() -> call(PARENT, new Claim(bill(0).replacing(old), Amount.ZERO)))
                 .hasMessageContaining("newest version");
         assertThatThrownBy(() -> call(PARENT, new Erase(List.of(old)))).hasMessageContaining("controller");
-        decide(new Erase(List.of(old)));
+        cluster.decide(new Erase(List.of(old)));
         awaitMissing(1);
-        assertThat(nodes[TOWN].query(new EntryOf(old)).join().orElseThrow().replacedBy())
+        assertThat(node(TOWN).query(new EntryOf(old)).join().orElseThrow().replacedBy())
                 .contains(newer);
-        assertThat(nodes[TOWN]
+        assertThat(node(TOWN)
                         .attachments()
                         .read(newer, id(PARENT), "")
                         .entry()
@@ -132,12 +132,12 @@ class PersonalDataIT extends Holders {
         assertThatThrownBy(() -> erase(frozen)).hasMessageContaining("frozen for the legal case \"case 12\"");
         assertThatThrownBy(() -> call(OFFICER, new SetHold(frozen, "case 12", false)))
                 .hasMessageContaining("legal-hold");
-        decide(new Erase(List.of(frozen)));
+        cluster.decide(new Erase(List.of(frozen)));
         later(Duration.ofDays(8 * 365), TOWN, NEIGHBOUR);
         open(ARCHIVE);
         awaitMissing(1);
         assertThat(file(ARCHIVE, goes)).isEmpty();
-        assertThat(nodes[ARCHIVE]
+        assertThat(node(ARCHIVE)
                         .attachments()
                         .read(frozen, id(PARENT), "")
                         .as(Bill.class)
@@ -163,7 +163,7 @@ class PersonalDataIT extends Holders {
                     node -> node.service(lists)
                             .onErased(order -> assertThat(deletes).isTrue()));
             awaitMissing(erase(id), "archive");
-            until(() -> nodes[ARCHIVE].health().describe().contains("cannot confirm attachments"));
+            until(() -> node(ARCHIVE).health().describe().contains("cannot confirm attachments"));
             assertThat(file(ARCHIVE, id)).isEmpty();
             awaitMissing(1, "archive");
             deletes.set(true);
@@ -175,16 +175,16 @@ class PersonalDataIT extends Holders {
     @Test
     void aNewHolderFetchesWhatItShouldHoldAndAFormerOneIsStillAsked() {
         Hash id = claim(200_000);
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         call(
                 OFFICER,
                 new SetClass(
                         BENEFITS,
                         10,
                         0,
-                        List.of(key(TOWN).publicKey(), key(AUDITOR).publicKey())));
+                        List.of(nodeKey(TOWN).publicKey(), nodeKey(AUDITOR).publicKey())));
         open(AUDITOR);
-        until(() -> nodes[TOWN].attachments().audit(id).isEmpty());
+        until(() -> node(TOWN).attachments().audit(id).isEmpty());
         awaitMissing(erase(id), "archive");
         assertThat(file(NEIGHBOUR, id)).isEmpty();
     }

@@ -32,11 +32,11 @@ import org.tallystick.spi.storage.StorageException;
 /** Stores that are absent, duties that a node has not asked for, and orders that can be called off. */
 class TrueReceiptsIT extends Holders {
     private ErasureReceipt receipt(long order) {
-        return nodes[TOWN].query(new ReceiptOf(order)).join().orElseThrow();
+        return node(TOWN).query(new ReceiptOf(order)).join().orElseThrow();
     }
 
     private void awaitHealth(int node, String part) {
-        until(() -> nodes[node].health().describe().contains(part));
+        until(() -> node(node).health().describe().contains(part));
     }
 
     private void unmount(int node, String... parts) throws IOException {
@@ -61,7 +61,7 @@ class TrueReceiptsIT extends Holders {
         until(() -> receipt(1).isComplete());
         assertThat(file(ARCHIVE, first)).isEmpty();
 
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         Files.write(volume.resolve("file-count"), olderCount);
         assertThatThrownBy(() -> open(ARCHIVE)).hasMessageContaining("older copy");
         unmount(ARCHIVE, "attachments");
@@ -75,7 +75,7 @@ class TrueReceiptsIT extends Holders {
         open(ARCHIVE);
         awaitHealth(ARCHIVE, "declare-loss=");
         awaitMissing(order, "archive");
-        String code = lossCodeIn(nodes[ARCHIVE].health().describe());
+        String code = lossCodeIn(node(ARCHIVE).health().describe());
         open(ARCHIVE, node -> node.declareLoss(code));
         awaitMissing(order);
         assertThat(receipt(order).withLoss())
@@ -93,16 +93,16 @@ class TrueReceiptsIT extends Holders {
                 id(PARENT),
                 id(PARENT),
                 Optional.empty(),
-                nodes[TOWN].now().plusSeconds(600));
+                node(TOWN).now().plusSeconds(600));
         IntStream.range(0, count)
                 .mapToObj(i -> {
                     Hash root = Sha256.hash(Bytes.utf8("fake " + i));
                     byte[] message = new Deposit(terms, root, List.of())
-                            .message(nodes[TOWN].chainId())
+                            .message(node(TOWN).chainId())
                             .toArray();
                     List<TransactionSignature> custody = IntStream.of(signers)
                             .mapToObj(node -> new TransactionSignature(
-                                    key(node).publicKey(), key(node).sign(message)))
+                                    nodeKey(node).publicKey(), nodeKey(node).sign(message)))
                             .toList();
                     return new Register(new Deposit(terms, root, custody), "Bill", of.name());
                 })
@@ -113,35 +113,35 @@ class TrueReceiptsIT extends Holders {
     void attachmentsThatDoNotExistAreNoDutyWithoutConsentAndWithItDelayOnlyTheirOrganisation() throws IOException {
         DataClass fakes = new DataClass("neighbour", "fakes");
         open(TOWN, node -> node.holdFor("neighbour"));
-        decide(new SetClass(fakes, 1, 0, holderKeys()));
-        until(() -> nodes[TOWN].query(new RulesOf(fakes)).join().present().size() == 2);
+        cluster.decide(new SetClass(fakes, 1, 0, holderKeys()));
+        until(() -> node(TOWN).query(new RulesOf(fakes)).join().present().size() == 2);
         registerFakes(fakes, 20, TOWN, NEIGHBOUR);
         awaitHealth(TOWN, "lacks 20 of the attachments that it holds for neighbour");
-        until(() -> nodes[NEIGHBOUR].operations().peers().size() == 2
-                && nodes[ARCHIVE].operations().peers().size() == 2);
+        until(() -> node(NEIGHBOUR).operations().peers().size() == 2
+                && node(ARCHIVE).operations().peers().size() == 2);
         Hash real = claim(0);
-        until(() -> nodes[ARCHIVE].attachments().usage().unnamed() == 0);
-        assertThat(nodes[ARCHIVE].attachments().usage().missing()).isLessThan(20);
+        until(() -> node(ARCHIVE).attachments().usage().unnamed() == 0);
+        assertThat(node(ARCHIVE).attachments().usage().missing()).isLessThan(20);
 
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         Files.delete(file(ARCHIVE, real).orElseThrow());
         open(ARCHIVE, node -> node.holdFor("neighbour"));
         until(() -> file(ARCHIVE, real).isPresent()
-                && nodes[ARCHIVE].attachments().usage().missing() == 20);
+                && node(ARCHIVE).attachments().usage().missing() == 20);
     }
 
     @Test
     void theScheduledAuditReportsACopyThatAnotherHolderLacksAndMendsItsOwn() throws IOException {
         Hash id = claim(200_000);
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         open(NEIGHBOUR, node -> node.auditEvery(Duration.ofSeconds(1)));
         awaitHealth(NEIGHBOUR, "The holder archive did not show its copy of 1 ");
-        assertThat(nodes[NEIGHBOUR].operations().metrics().series())
+        assertThat(node(NEIGHBOUR).operations().metrics().series())
                 .filteredOn(series -> series.family().equals("tallystick_attachments_missing_elsewhere"))
                 .extracting(Metrics.Series::value)
                 .containsExactly(1.0);
         open(ARCHIVE);
-        until(() -> nodes[NEIGHBOUR].attachments().usage().missingElsewhere() == 0);
+        until(() -> node(NEIGHBOUR).attachments().usage().missingElsewhere() == 0);
 
         Path damaged = file(NEIGHBOUR, id).orElseThrow();
         Files.write(damaged, new byte[(int) Files.size(damaged)]);

@@ -46,6 +46,8 @@ import org.tallystick.p2p.NettyTransport;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.storage.attachments.FileAttachmentStore;
+import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.ReleasedSchemas;
 
@@ -191,5 +193,11 @@ abstract class Snippets {
         if (result instanceof VerificationResult.Verified verified) {
             save(verified.checkpoint().toBytes());
         }
+    }
+
+    static LedgerBuilder keepAttachments(LedgerBuilder builder, Path home, char[] passphrase) {
+        return builder.attachments(
+                FileAttachmentStore.at(home.resolve("attachments")),
+                FileKeyVault.at(home.resolve("vault"), passphrase));
     }
 }

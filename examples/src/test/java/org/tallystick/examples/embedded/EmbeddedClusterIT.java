@@ -22,6 +22,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Hash;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.TokenCalls;
@@ -33,10 +34,6 @@ class EmbeddedClusterIT {
     @TempDir
     private Path directory;
 
-    private static boolean allRunning(EmbeddedCluster cluster) {
-        return cluster.all().stream().allMatch(node -> node.health().isRunning());
-    }
-
     private static long balance(Ledger node, Hash asset, AccountClient account) throws Exception {
         return node.query(new TokenContract.BalanceOf(asset, account.id()))
                 .get(10, TimeUnit.SECONDS)
@@ -45,8 +42,9 @@ class EmbeddedClusterIT {
 
     @Test
     void validatorsAndObserverAgreeOnTransfersSubmittedAnywhere() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 1).startAll()) {
-            await().atMost(Duration.ofSeconds(30)).until(() -> allRunning(cluster));
+        try (LocalCluster cluster =
+                TokenLedger.in(directory).observers(1).found().startAll()) {
+            cluster.awaitRunning();
             AccountClient issuer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             AccountClient receiver = cluster.node(4).account(PrivateKey.generate(new SecureRandom()));
             Hash asset = TokenContract.assetId(issuer.id(), "EUR");
@@ -72,11 +70,9 @@ class EmbeddedClusterIT {
                     .isTrue();
 
             long height = cluster.node(4).head().height();
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() ->
-                            cluster.all().stream().allMatch(node -> node.head().height() >= height));
+            cluster.awaitHeight(height);
             FinalBlock expected = cluster.node(0).chain().block(height).get().orElseThrow();
-            for (Ledger node : cluster.all()) {
+            for (Ledger node : cluster.nodes()) {
                 FinalBlock block = node.chain().block(height).get().orElseThrow();
                 assertThat(block.hash()).isEqualTo(expected.hash());
                 assertThat(block.receipts()).isEqualTo(expected.receipts());
@@ -86,19 +82,18 @@ class EmbeddedClusterIT {
 
     @Test
     void validatorsThatFailWhileTheirProcessLivesAreNamedAndTheLedgerIsReadyWhenTheyGoOn() throws Exception {
-        Health expected =
-                new Health.Stalled(new Health.StallReport.NoQuorum(2, 3, List.of("validator-2", "validator-3")));
+        Health expected = new Health.Stalled(new Health.StallReport.NoQuorum(2, 3, List.of("node-2", "node-3")));
         List<Health> told = new CopyOnWriteArrayList<>();
         InMemoryStorage disk = new InMemoryStorage();
         InMemoryStorage other = new InMemoryStorage();
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0)) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found()) {
             Ledger node = cluster.start(0, builder -> builder.onHealthChange(told::add));
             cluster.start(1);
             cluster.start(2, builder -> builder.storage(disk));
             cluster.start(3, builder -> builder.storage(other));
             node.ready().get(30, TimeUnit.SECONDS);
-            AccountClient account = cluster.account(0);
-            EmbeddedCluster.issue(account);
+            AccountClient account = TokenLedger.newAccount(cluster.node(0));
+            TokenLedger.issue(account);
             await().atMost(Duration.ofSeconds(20)).until(() -> told.stream().anyMatch(Health::isRunning));
             told.clear(); // the same two may have been missing at the start
             disk.faults(new FullDisk());
@@ -134,14 +129,14 @@ class EmbeddedClusterIT {
 
     @Test
     void twoOfFourCannotGoOnAndSaySoAndGoOnWhenAThirdComes() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
-            await().atMost(Duration.ofSeconds(30)).until(() -> allRunning(cluster));
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+            cluster.awaitRunning();
             AccountClient issuer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             assertThat(issuer.call(TokenContract.ID, TokenCalls.issue("EUR", issuer.id(), 1))
                             .get(20, TimeUnit.SECONDS))
                     .isInstanceOf(SubmitResult.Final.class);
-            cluster.node(2).close();
-            cluster.node(3).close();
+            cluster.stop(2);
+            cluster.stop(3);
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> cluster.node(0).health() instanceof Health.Stalled stalled
                             && stalled.report() instanceof Health.StallReport.NoQuorum report

@@ -28,7 +28,6 @@ import org.tallystick.api.RecoveryResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.crypto.PrivateKey;
@@ -38,6 +37,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.testkit.store.InMemoryStorage;
@@ -67,7 +67,7 @@ class FormerAuthorityIT {
     }
 
     /** A node with an empty store that knows the given peers only. */
-    private static LedgerBuilder fresh(EmbeddedCluster cluster, int identity, Ledger... peers) {
+    private static LedgerBuilder fresh(LocalCluster cluster, int identity, Ledger... peers) {
         List<InetSocketAddress> addresses = Stream.of(peers)
                 .map(peer -> new InetSocketAddress(
                         "127.0.0.1",
@@ -80,7 +80,7 @@ class FormerAuthorityIT {
 
     private static void issue(Ledger node) throws Exception {
         until(() -> node.health().isRunning());
-        EmbeddedCluster.issue(node.account(PrivateKey.generate(new SecureRandom())));
+        TokenLedger.issue(node.account(PrivateKey.generate(new SecureRandom())));
     }
 
     private String verify(int exit, Ledger prover, ProofRequest request, String... options) throws IOException {
@@ -101,7 +101,7 @@ class FormerAuthorityIT {
 
     @Test
     void replacedKeysRecoverNothingAndOneMemberTakesNoHealthyNodeWithIt() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             issue(cluster.node(0));
             List<PrivateKey> oldKeys =
                     IntStream.range(0, 3).mapToObj(cluster::recoveryKey).toList();
@@ -110,7 +110,7 @@ class FormerAuthorityIT {
                     .toList();
             cluster.decide(IntStream.range(0, 4)
                     .mapToObj(i -> new Change.ReplaceGovernor(
-                            AccountCodec.idOf(cluster.governor(i).publicKey()),
+                            AccountCodec.idOf(cluster.governorKey(i).publicKey()),
                             new Governor(
                                     "successor-" + i,
                                     AccountCodec.idOf(newKeys.get(i).publicKey()),
@@ -118,7 +118,7 @@ class FormerAuthorityIT {
                     .toArray(Call<?>[]::new));
             until(() -> cluster.node(0).config().epoch() == 1);
             issue(cluster.node(0));
-            until(() -> cluster.all().stream().map(Ledger::head).distinct().count() == 1);
+            cluster.awaitSameHead();
             Ledger member = cluster.node(3);
 
             assertThat(member.governance()
@@ -131,7 +131,7 @@ class FormerAuthorityIT {
             RecoveryCertificate good = recovery(member, cluster.validator(3), newKeys);
             member.governance().recover(good).join().resultOrThrow();
             String id = good.statement().id(member.chainId()).toHex();
-            List<Ledger> healthy = cluster.all().subList(0, 3);
+            List<Ledger> healthy = cluster.nodes().subList(0, 3);
             until(() -> healthy.stream()
                     .allMatch(node -> node.health().isRunning()
                             && node.health().describe().contains(id)));
@@ -143,13 +143,17 @@ class FormerAuthorityIT {
         }
     }
 
-    private EmbeddedCluster oneValidator() {
-        return new EmbeddedCluster(directory, 1, 0, 4, new BftEngine(), Genesis.Builder::openNetwork);
+    private LocalCluster oneValidator() {
+        return TokenLedger.in(directory)
+                .validators(1)
+                .outsiders(4)
+                .genesis(Genesis.Builder::openNetwork)
+                .found();
     }
 
     @Test
     void aPrivateRecoveryConvincesNoVerifierAndNoNewNodeWithoutItsId() throws Exception {
-        try (EmbeddedCluster cluster = oneValidator();
+        try (LocalCluster cluster = oneValidator();
                 Ledger branch = fresh(cluster, 1).open()) {
             RecoveryCertificate certificate = recovery(branch, cluster.validator(1), List.of(cluster.recoveryKey(0)));
             Hash id = certificate.statement().id(branch.chainId());
@@ -158,7 +162,7 @@ class FormerAuthorityIT {
             issue(branch);
 
             ProofRequest last = ProofRequest.block(branch.head().height());
-            assertThat(verify(1, branch, last)).contains("RECOVERY_NOT_ACCEPTED", id.toHex(), "governor-0");
+            assertThat(verify(1, branch, last)).contains("RECOVERY_NOT_ACCEPTED", id.toHex(), "node-0");
             assertThat(verify(0, branch, last, "--accept-recovery", id.toHex()))
                     .contains("only by the recovery " + id, "Attested by 1 of 1");
 
@@ -180,7 +184,7 @@ class FormerAuthorityIT {
 
     @Test
     void aCheckpointKeepsVerifiersAndNewNodesOffTheBranchOfOldVotingKeys() throws Exception {
-        try (EmbeddedCluster cluster = oneValidator()) {
+        try (LocalCluster cluster = oneValidator()) {
             Ledger real = cluster.start(0);
             issue(real);
             cluster.decide(new Change.SetParameters(real.config().parameters()));

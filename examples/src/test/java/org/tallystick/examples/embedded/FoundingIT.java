@@ -105,7 +105,7 @@ class FoundingIT {
         }
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> nodes.stream().allMatch(node -> node.health().isRunning()));
-        EmbeddedCluster.issue(nodes.get(0).account(PrivateKey.generate(new SecureRandom())));
+        TokenLedger.issue(nodes.get(0).account(PrivateKey.generate(new SecureRandom())));
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(nodes.stream().map(Ledger::head).collect(Collectors.toSet()))
                         .hasSize(1)

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.tallystick.examples.embedded.TokenLedger.call;
+import static org.tallystick.examples.embedded.TokenLedger.grant;
+import static org.tallystick.examples.embedded.TokenLedger.newKey;
+import static org.tallystick.examples.embedded.TokenLedger.rejection;
 
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,8 +22,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -102,10 +106,15 @@ class GovernedLedgerIT {
     @TempDir
     private Path directory;
 
-    private EmbeddedCluster cluster;
+    private LocalCluster cluster;
 
-    private void found(int validators, int observers, UnaryOperator<Genesis.Builder> genesis) {
-        cluster = new EmbeddedCluster(directory, validators, observers, 1, new BftEngine(), genesis);
+    private void found(int validators, int observers, Consumer<Genesis.Builder> genesis) {
+        cluster = TokenLedger.in(directory)
+                .validators(validators)
+                .observers(observers)
+                .outsiders(1)
+                .genesis(genesis)
+                .found();
     }
 
     @AfterEach
@@ -113,33 +122,19 @@ class GovernedLedgerIT {
         cluster.close();
     }
 
-    private static PrivateKey newKey() {
-        return PrivateKey.generate(new SecureRandom());
+    /** Waits until a node has every block that node 0 has now. */
+    private Ledger awaitSynchronized(int index) {
+        cluster.awaitHeight(cluster.node(0).head().height(), index);
+        return cluster.node(index);
     }
 
-    private static <R> R call(AccountClient account, Call<R> call) {
-        return account.call(call).join().resultOrThrow();
-    }
-
-    private static AccessContract.Grant grant(String role, AccountClient to, String scope) {
-        return new AccessContract.Grant(
-                new AccessContract.Holder(role, to.id(), scope), AccessContract.Terms.UNLIMITED);
-    }
-
-    private static Optional<Rejection.Reason> rejection(AccountClient account) {
-        SubmitResult result = account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)))
-                .join()
-                .submitted();
-        if (result instanceof SubmitResult.Rejected rejected) {
-            return Optional.of(rejected.rejection().reason());
-        }
-        result.resultOrThrow();
-        return Optional.empty();
+    private AccountClient newAccount(int node) {
+        return TokenLedger.newAccount(cluster.node(node));
     }
 
     /** Restarts nodes 0 and 1 with clocks that are ahead. */
     private Ledger daysLater(int days) {
-        cluster.close();
+        cluster.stopAll();
         for (int node = 0; node < 2; node++) {
             cluster.start(
                     node,
@@ -151,12 +146,12 @@ class GovernedLedgerIT {
 
     @Test
     void governorsSeeWhatAProposalDoesAndWhatHasChangedSince() throws Exception {
-        found(2, 0, genesis -> genesis);
+        found(2, 0, genesis -> {});
         Ledger ledger = cluster.start(0);
         cluster.start(1);
-        AccountClient governor = ledger.account(cluster.governor(1));
-        AccountClient otherGovernor = ledger.account(cluster.governor(0));
-        AccountClient official = cluster.account(0);
+        AccountClient governor = ledger.account(cluster.governorKey(1));
+        AccountClient otherGovernor = ledger.account(cluster.governorKey(0));
+        AccountClient official = newAccount(0);
         Instant endOfYear = Instant.parse("2100-01-01T00:00:00Z");
 
         Proposal proposal = ledger.governance()
@@ -226,7 +221,7 @@ class GovernedLedgerIT {
                         node, builder -> builder.contract(new Visits()).contract(new VisitsV2())));
         Ledger late = cluster.start(3, builder -> builder.contract(new Visits()));
         Ledger ledger = cluster.node(0);
-        AccountClient alice = cluster.account(0);
+        AccountClient alice = newAccount(0);
         call(alice, new Visits.Visit(1));
         long height = ledger.head().height() + 30;
 
@@ -250,7 +245,7 @@ class GovernedLedgerIT {
 
         await().atMost(PATIENCE).until(() -> late.health() instanceof Health.Failed);
         assertThat(late.head().height()).isLessThan(height);
-        assertThat(cluster.account(3)
+        assertThat(newAccount(3)
                         .call(new Visits.Visit(1))
                         .get(10, TimeUnit.SECONDS)
                         .toString())
@@ -266,16 +261,14 @@ class GovernedLedgerIT {
         cluster.start(3, builder -> builder.contract(new Visits()).contract(new VisitsV2()));
         cluster.start(4, builder -> builder.contract(new VisitsV2())); // new, and without the first version
         for (int node = 3; node <= 4; node++) {
-            assertThat(cluster.awaitInStep(node)
-                            .query(new VisitsV2.VisitorsOf(1))
-                            .get())
+            assertThat(awaitSynchronized(node).query(new VisitsV2.VisitorsOf(1)).get())
                     .isEqualTo(10);
         }
     }
 
     @Test
     void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
-        found(1, 1, genesis -> genesis);
+        found(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);
         cluster.decide(ledger.governance().release(new AccountsContract(), 0));
         await().atMost(PATIENCE)
@@ -312,23 +305,26 @@ class GovernedLedgerIT {
     @CsvSource({"open, true, true", "hybrid, true, false", "closed, false, false"})
     void aStrangerHasTheRightsOfItsKindOfNetwork(String kind, boolean verifiesAndReads, boolean writes)
             throws Exception {
-        found(1, 0, genesis -> switch (kind) {
-            case "open" -> genesis.openNetwork();
-            case "hybrid" -> genesis.hybridNetwork();
-            default -> genesis.closedNetwork();
-        });
-        AccountClient governor = cluster.start(0).account(cluster.governor(0));
-        EmbeddedCluster.issue(governor);
+        found(
+                1,
+                0,
+                switch (kind) {
+                    case "open" -> Genesis.Builder::openNetwork;
+                    case "hybrid" -> Genesis.Builder::hybridNetwork;
+                    default -> Genesis.Builder::closedNetwork;
+                });
+        AccountClient governor = cluster.start(0).account(cluster.governorKey(0));
+        TokenLedger.issue(governor);
 
         Ledger stranger = cluster.start(1);
         if (verifiesAndReads) {
-            assertThat(EmbeddedCluster.supply(cluster.awaitInStep(1), governor.id(), "EUR"))
+            assertThat(TokenLedger.supply(awaitSynchronized(1), governor.id(), "EUR"))
                     .isEqualTo(1);
         } else {
             await().atMost(PATIENCE).until(() -> stranger.health().toString().contains("does not admit"));
             assertThat(stranger.head().height()).isZero();
         }
-        assertThat(rejection(cluster.account(0)))
+        assertThat(rejection(newAccount(0)))
                 .isEqualTo(writes ? Optional.empty() : Optional.of(Rejection.Reason.NOT_ADMITTED));
     }
 
@@ -337,10 +333,10 @@ class GovernedLedgerIT {
         found(2, 0, Genesis.Builder::closedNetwork);
         cluster.start(0);
         cluster.start(1);
-        AccountClient gatekeeper = cluster.account(0);
-        AccountClient clerk = cluster.account(0);
+        AccountClient gatekeeper = newAccount(0);
+        AccountClient clerk = newAccount(0);
         NodeId node = cluster.identity(2).nodeId();
-        String ownOrganisation = "validator-0";
+        String ownOrganisation = "node-0";
 
         Call<?>[] calls = {
             new MembersContract.AdmitAccount(ownOrganisation, gatekeeper.id()),
@@ -357,12 +353,12 @@ class GovernedLedgerIT {
                 .resultOrThrow();
         cluster.decide(grant(MembersContract.GATEKEEPER, clerk, "delft"));
         Ledger delft = cluster.start(2);
-        cluster.awaitInStep(2);
+        awaitSynchronized(2);
         assertThatThrownBy(() -> call(clerk, new MembersContract.RemoveAccount(ownOrganisation, gatekeeper.id())))
                 .hasMessageContaining("needs the role gatekeeper");
         assertThatThrownBy(() -> call(clerk, new MembersContract.AdmitAccount("delft", gatekeeper.id())))
                 .hasMessageContaining("belongs to the organisation");
-        assertThatThrownBy(() -> call(gatekeeper, new MembersContract.RemoveOrganisation("validator-1")))
+        assertThatThrownBy(() -> call(gatekeeper, new MembersContract.RemoveOrganisation("node-1")))
                 .hasMessageContaining("must first remove the validator");
 
         gatekeeper.call(new MembersContract.RemoveOrganisation("delft")).get().resultOrThrow();
@@ -370,8 +366,7 @@ class GovernedLedgerIT {
                 .until(() -> delft.operations().peers().isEmpty());
         call(gatekeeper, new MembersContract.AdmitOrganisation("delft"));
         assertThat(rejection(clerk)).contains(Rejection.Reason.NOT_ADMITTED);
-        assertThat(delft.head().height())
-                .isLessThan(cluster.awaitInStep(1).head().height());
+        assertThat(delft.head().height()).isLessThan(awaitSynchronized(1).head().height());
     }
 
     @Test
@@ -381,7 +376,7 @@ class GovernedLedgerIT {
         PrivateKey key = newKey();
         PrivateKey newKey = newKey();
         AccountClient alice = ledger.account(key);
-        AccountClient delegate = cluster.account(1);
+        AccountClient delegate = newAccount(1);
 
         var keys = new AccountsContract.Keys(List.of(key.publicKey()), 1, List.of(delegate.id()));
         alice.call(new AccountsContract.ChangeKeys(keys)).get().resultOrThrow();
@@ -390,7 +385,7 @@ class GovernedLedgerIT {
         long before = ledger.head().height() + 1;
 
         ledger = daysLater(8);
-        delegate = cluster.account(0);
+        delegate = newAccount(0);
         Transaction early = Transaction.builder(ledger.chainId(), alice.id())
                 .place(999, 1)
                 .validUntil(Instant.now().plus(Duration.ofDays(8)).plusSeconds(600))
@@ -406,7 +401,7 @@ class GovernedLedgerIT {
         assertThat(pending.get()).isInstanceOf(SubmitResult.Dropped.class);
         assertThat(rejection(again)).isEmpty();
         assertThat(rejection(ledger.account(key))).contains(Rejection.Reason.WRONG_SIGNERS);
-        assertThat(cluster.awaitInStep(1)
+        assertThat(awaitSynchronized(1)
                         .query(new AccountsContract.KeysAt(alice.id(), before))
                         .get())
                 .isEqualTo(keys);
@@ -415,7 +410,7 @@ class GovernedLedgerIT {
     /** Starts a scheme in which a shop holds a reservation. */
     private PaymentId reserve(AccountClient shop) {
         Ledger ledger = cluster.node(0);
-        AccountClient town = cluster.account(0);
+        AccountClient town = newAccount(0);
         PrivateKey phone = newKey();
         AccountId card = AccountCodec.idOf(phone.publicKey());
         Amount all = Amount.of(30_000);
@@ -437,9 +432,9 @@ class GovernedLedgerIT {
     void twoOrganisationsStopAContractAndRefundsGoOn() throws Exception {
         found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
         Ledger ledger = daysLater(0);
-        AccountClient shop = cluster.account(1);
-        AccountClient ofDelft = cluster.account(0);
-        AccountClient ofLeiden = cluster.account(1);
+        AccountClient shop = newAccount(1);
+        AccountClient ofDelft = newAccount(0);
+        AccountClient ofLeiden = newAccount(1);
         PaymentId payment = reserve(shop);
         call(shop, new Confirm(payment));
         cluster.decide(
@@ -473,13 +468,13 @@ class GovernedLedgerIT {
     void theKeepersOfTwoNodesConfirmAReservationOnce() throws Exception {
         found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
         daysLater(0);
-        AccountClient shop = cluster.account(1);
+        AccountClient shop = newAccount(1);
         PaymentId payment = reserve(shop);
         daysLater(15);
         Queue<CallResult<?>> log = new ConcurrentLinkedQueue<>();
         List<Keeper> keepers = new ArrayList<>();
 
-        for (Ledger ledger : cluster.all()) {
+        for (Ledger ledger : cluster.nodes()) {
             AccountClient account = ledger.account(newKey());
             Keeper keeper = ledger.keeper(account, Duration.ofSeconds(1), Due::new, log::add);
             keepers.add(keeper);

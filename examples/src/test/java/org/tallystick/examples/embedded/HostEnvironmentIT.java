@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** What an application's class path and Java runtime may lack, each tried in a JVM of its own. */
 class HostEnvironmentIT {
@@ -30,9 +31,9 @@ class HostEnvironmentIT {
     /** Opens four nodes, has them agree on a transaction, and prints how that went. */
     static final class Cluster {
         public static void main(String[] words) throws Exception {
-            try (EmbeddedCluster cluster = new EmbeddedCluster(Path.of(words[0]), 4, 0)) {
+            try (LocalCluster cluster = TokenLedger.in(Path.of(words[0])).found()) {
                 cluster.startAll();
-                EmbeddedCluster.issue(cluster.account(0));
+                TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
                 System.out.println("It is final.");
             }
         }

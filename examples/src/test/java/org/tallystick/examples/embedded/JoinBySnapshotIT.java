@@ -25,6 +25,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.TokenCalls;
@@ -37,12 +38,11 @@ class JoinBySnapshotIT {
 
     @Test
     void newNodeBeginsWithASnapshotAndTakesPartFromThereOn() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 1)) {
+        try (LocalCluster cluster = TokenLedger.in(directory).observers(1).found()) {
             for (int i = 0; i < 4; i++) {
                 cluster.start(i);
             }
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> cluster.node(0).health().isRunning());
+            cluster.awaitRunning(0);
             AccountClient account = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             Hash asset = TokenContract.assetId(account.id(), "EUR");
             call(account, TokenCalls.issue("EUR", account.id(), 1_000_000));

@@ -20,6 +20,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 
 /** A validator that was away for longer than the others keep their blocks. */
@@ -29,7 +30,7 @@ class LongAbsenceIT {
     private Path directory;
 
     /** One that made many blocks final at once removes old ones little by little. */
-    private static boolean isKeptByAnyOfThree(EmbeddedCluster cluster, long height) throws Exception {
+    private static boolean isKeptByAnyOfThree(LocalCluster cluster, long height) throws Exception {
         for (int i = 0; i < 3; i++) {
             if (cluster.node(i).chain().block(height).get(30, TimeUnit.SECONDS).isPresent()) {
                 return true;
@@ -41,14 +42,14 @@ class LongAbsenceIT {
     @Test
     void validatorSaysThatItsBlocksAreGoneAndBeginsAnewWhereItMay() throws Exception {
         Retention least = Retention.ofBlocks(Retention.MIN_BLOCKS);
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0)) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found()) {
             for (int i = 0; i < 4; i++) {
                 cluster.start(i, builder -> builder.retention(least));
             }
             cluster.awaitRunning(3);
-            AccountClient account = cluster.account(0);
+            AccountClient account = TokenLedger.newAccount(cluster.node(0));
             for (int i = 0; i < 5; i++) {
-                EmbeddedCluster.issue(account);
+                TokenLedger.issue(account);
             }
             cluster.stop(3);
             long left = cluster.node(0).head().height();
@@ -58,7 +59,7 @@ class LongAbsenceIT {
             cluster.node(0).submit(missed).get(30, TimeUnit.SECONDS).resultOrThrow();
             while (cluster.node(0).head().height() < left + Retention.MIN_BLOCKS + 80
                     || isKeptByAnyOfThree(cluster, left + 1)) {
-                EmbeddedCluster.issue(account);
+                TokenLedger.issue(account);
             }
             Ledger strict = cluster.start(3, builder -> builder.retention(least).snapshotSyncAbove(Long.MAX_VALUE));
             await().atMost(Duration.ofSeconds(30))
@@ -75,7 +76,7 @@ class LongAbsenceIT {
             assertThat(again.get(30, TimeUnit.SECONDS))
                     .as("it is final, in a block that this node has never seen")
                     .isInstanceOfAny(SubmitResult.Indeterminate.class, SubmitResult.Rejected.class); // if it was quick
-            EmbeddedCluster.issue(account);
+            TokenLedger.issue(account);
             long next = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> joining.head().height() >= next);
             await().atMost(Duration.ofSeconds(30)).until(() -> joining.health().isRunning());
@@ -91,7 +92,7 @@ class LongAbsenceIT {
                             .query(TokenContract.ID, query, next - 1)
                             .get(30, TimeUnit.SECONDS));
             cluster.stop(3);
-            StoreReport report = cluster.verify(3);
+            StoreReport report = TokenLedger.verifyStore(cluster, 3);
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
     }

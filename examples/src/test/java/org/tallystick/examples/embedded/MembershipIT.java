@@ -25,11 +25,9 @@ import org.tallystick.api.RecoveryResult;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
@@ -37,6 +35,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 
 /** Validators come and go on a running ledger: real sockets, real disks, real signatures. */
@@ -63,16 +62,6 @@ class MembershipIT {
         }
     }
 
-    /** Proposes and approves; the change is in force once newcomers are ready. */
-    private static void decide(EmbeddedCluster cluster, Ledger via, Change... changes) throws Exception {
-        AccountClient first = via.account(cluster.governor(0));
-        Proposal proposal = via.governance().proposal(changes);
-        Hash id = call(first, new GovernanceContract.Propose(proposal));
-        for (int i = 1; i <= 2; i++) {
-            call(via.account(cluster.governor(i)), new GovernanceContract.Approve(first.id(), id));
-        }
-    }
-
     private static void awaitEpoch(long epoch, Stream<Ledger> nodes) {
         List<Ledger> all = nodes.toList();
         await().atMost(Duration.ofSeconds(30))
@@ -81,41 +70,42 @@ class MembershipIT {
 
     @Test
     void aFifthNodeComesAndOneOfTheFirstFourGoesUnderLoad() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0, 1, new BftEngine(), Parameters.DEFAULT)) {
+        try (LocalCluster cluster = TokenLedger.in(directory).outsiders(1).found()) {
             IntStream.range(0, 4).forEach(cluster::start);
-            Ledger one = cluster.node(1);
-            AccountClient payer = one.account(PrivateKey.generate(new SecureRandom()));
+            Ledger via = cluster.node(1);
+            AccountClient payer = via.account(PrivateKey.generate(new SecureRandom()));
             payer.call(TokenContract.ID, TokenCalls.issue("EUR", payer.id(), 1_000_000))
                     .get(30, TimeUnit.SECONDS);
             Hash asset = TokenContract.assetId(payer.id(), "EUR");
             IntStream.range(0, 8).forEach(i -> load(payer, asset));
 
             Change add = new Change.AddValidator(cluster.validator(4));
-            assertThat(one.governance()
-                            .preview(one.governance().proposal(add), Locale.ENGLISH)
+            assertThat(via.governance()
+                            .preview(via.governance().proposal(add), Locale.ENGLISH)
                             .get()
                             .validators()
                             .orElseThrow()
                             .after()
                             .quorum())
                     .isEqualTo(4);
-            decide(cluster, one, add);
+            cluster.decideThrough(via, add);
             Ledger newcomer = cluster.start(4);
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> newcomer.head().height() + 20 > one.head().height()
+                    .until(() -> newcomer.head().height() + 20 > via.head().height()
                             && newcomer.head().height() > 0
                             && newcomer.governance()
                                     .readiness(Duration.ofMinutes(1))
                                     .isPresent());
             call(
-                    one.account(cluster.governor(0)),
+                    via.account(cluster.governorKey(0)),
                     new GovernanceContract.Ready(newcomer.governance()
                             .readiness(Duration.ofMinutes(1))
                             .orElseThrow()));
-            awaitEpoch(1, cluster.all().stream());
+            awaitEpoch(1, cluster.nodes().stream());
 
-            decide(cluster, one, new Change.RemoveValidator(cluster.validator(0).key()));
-            awaitEpoch(2, cluster.all().stream());
+            cluster.decideThrough(
+                    via, new Change.RemoveValidator(cluster.validator(0).key()));
+            awaitEpoch(2, cluster.nodes().stream());
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> cluster.node(0).health().toString().contains("OBSERVER"));
             cluster.stop(2); // of four one may be missing, if the newcomer votes
@@ -123,8 +113,8 @@ class MembershipIT {
             await().atMost(Duration.ofSeconds(30)).until(() -> results.size() > before + 50);
             loading.set(false);
             assertThat(results).allMatch(result -> result instanceof SubmitResult.Final);
-            BlockRef head = one.head();
-            assertThat(one.chain().block(head.height()).get()).isPresent();
+            BlockRef head = via.head();
+            assertThat(via.chain().block(head.height()).get()).isPresent();
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> newcomer.chain().block(head.height()).get().isPresent());
             assertThat(newcomer.chain().block(head.height()).get().orElseThrow().hash())
@@ -134,32 +124,31 @@ class MembershipIT {
 
     @Test
     void governorsLetTheLedgerGoOnAfterHalfOfItsValidatorsAreGone() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 2).startAll()) {
+        try (LocalCluster cluster =
+                TokenLedger.in(directory).observers(2).found().startAll()) {
             AccountClient payer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             payer.call(TokenContract.ID, TokenCalls.issue("EUR", payer.id(), 1_000))
                     .get(30, TimeUnit.SECONDS);
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() ->
-                            cluster.all().stream().map(Ledger::head).distinct().count() == 1);
+            cluster.awaitSameHead();
             cluster.stop(2);
             cluster.stop(3);
-            Ledger one = cluster.node(0);
-            LedgerConfig next = one.config()
+            Ledger via = cluster.node(0);
+            LedgerConfig next = via.config()
                     .next(Stream.of(0, 1, 4, 5).map(cluster::validator).toList());
-            BlockRef head = one.head();
+            BlockRef head = via.head();
             RecoveryStatement statement = new RecoveryStatement(
                     head.height(), head.hash(), head.timestamp().toEpochMilli() + 1, next);
             RecoveryCertificate certificate = RecoveryCertificate.of(
                     statement,
                     IntStream.range(0, 3)
-                            .mapToObj(i -> RecoveryCertificate.sign(statement, one.chainId(), cluster.recoveryKey(i)))
+                            .mapToObj(i -> RecoveryCertificate.sign(statement, via.chainId(), cluster.recoveryKey(i)))
                             .toList());
-            assertThat(one.governance()
+            assertThat(via.governance()
                             .recover(RecoveryCertificate.decode(certificate.encode()))
                             .get(10, TimeUnit.SECONDS))
                     .isInstanceOf(RecoveryResult.Recovered.class);
             for (int other : List.of(1, 4, 5)) {
-                cluster.node(other).governance().acceptRecovery(statement.id(one.chainId()));
+                cluster.node(other).governance().acceptRecovery(statement.id(via.chainId()));
             }
             awaitEpoch(1, Stream.of(0, 1, 4, 5).map(cluster::node));
             AccountClient other = cluster.node(5).account(PrivateKey.generate(new SecureRandom()));
@@ -181,11 +170,12 @@ class MembershipIT {
                 .maxResourceLimit(usual.maxResourceLimit() / 2)
                 .maxLanes(2)
                 .build();
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
-            IntStream.range(0, 4).forEach(cluster::awaitRunning);
-            EmbeddedCluster.issue(cluster.account(0)); // a first block, from whose time proposals count
-            decide(cluster, cluster.node(0), new Change.SetParameters(lower));
-            awaitEpoch(1, cluster.all().stream());
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+
+            TokenLedger.issue(
+                    TokenLedger.newAccount(cluster.node(0))); // a first block, from whose time proposals count
+            cluster.decide(new Change.SetParameters(lower));
+            awaitEpoch(1, cluster.nodes().stream());
             PrivateKey key = PrivateKey.generate(new SecureRandom());
             Bytes issue = TokenCalls.issue("EUR", cluster.node(0).account(key).id(), 1);
             List<CompletableFuture<SubmitResult>> calls = IntStream.range(0, 20) // of two processes with one key
@@ -197,7 +187,7 @@ class MembershipIT {
             }
             AccountId issuer = cluster.node(0).account(key).id();
             await().atMost(Duration.ofSeconds(10))
-                    .untilAsserted(() -> assertThat(EmbeddedCluster.supply(cluster.node(0), issuer, "EUR"))
+                    .untilAsserted(() -> assertThat(TokenLedger.supply(cluster.node(0), issuer, "EUR"))
                             .isEqualTo(20));
         }
     }

@@ -19,6 +19,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -31,7 +33,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.LedgerException;
-import org.tallystick.model.Parameters;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
@@ -45,6 +47,18 @@ class OpenCloseIT {
 
     @TempDir
     private Path directory;
+
+    private LocalCluster alone;
+
+    @BeforeEach
+    void found() {
+        alone = TokenLedger.in(directory).validators(1).found();
+    }
+
+    @AfterEach
+    void close() {
+        alone.close();
+    }
 
     private static Set<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
@@ -62,7 +76,6 @@ class OpenCloseIT {
     @Test
     @EnabledOnOs(OS.LINUX)
     void openingAndClosingLeavesNothing() throws Exception {
-        EmbeddedCluster alone = new EmbeddedCluster(directory, 1, 0);
         PrivateKey key = PrivateKey.generate(new SecureRandom());
         long filesBefore = 0;
         long memoryBefore = 0;
@@ -90,7 +103,6 @@ class OpenCloseIT {
 
     @Test
     void callbackThatBlocksKeepsNeitherPortNorStoreAndIsNamed() throws Exception {
-        EmbeddedCluster alone = new EmbeddedCluster(directory, 1, 0);
         CountDownLatch released = new CountDownLatch(1);
         PrintStream before = System.err;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
@@ -127,7 +139,6 @@ class OpenCloseIT {
 
     @Test
     void portInUseIsNamedAndNothingStaysOpen() throws Exception {
-        EmbeddedCluster alone = new EmbeddedCluster(directory, 1, 0);
         try (ServerSocket taken = new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> alone.builder(0)
                             .transport(NettyTransport.listen("127.0.0.1", taken.getLocalPort()))
@@ -141,20 +152,23 @@ class OpenCloseIT {
 
     @Test
     void directoryOfAnotherChainIsRefusedAndLeftAsItIs() {
-        EmbeddedCluster first = new EmbeddedCluster(directory, 1, 0);
-        first.builder(0).open().close();
-        EmbeddedCluster second = new EmbeddedCluster(directory, 1, 0);
-        assertThatThrownBy(() -> second.builder(0).open())
-                .isInstanceOfSatisfying(
-                        StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.WRONG_CHAIN));
-        first.builder(0).open().close();
+        alone.builder(0).open().close();
+        try (LocalCluster other =
+                TokenLedger.in(directory.resolve("other")).validators(1).found()) {
+            assertThatThrownBy(() -> other.builder(0).storage(alone.storage(0)).open())
+                    .isInstanceOfSatisfying(
+                            StorageException.class,
+                            e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.WRONG_CHAIN));
+        }
+        alone.builder(0).open().close();
     }
 
     @Test
     void secondNodeOnADirectoryIsRefused() {
-        EmbeddedCluster alone = new EmbeddedCluster(directory, 1, 0);
         try (Ledger first = alone.builder(0).open()) {
-            assertThatThrownBy(() -> alone.builder(0).open())
+            assertThatThrownBy(() -> alone.builder(0)
+                            .transport(NettyTransport.listen("127.0.0.1", 0))
+                            .open())
                     .isInstanceOfSatisfying(
                             StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.LOCKED));
             assertThat(first.head().height()).isZero();
@@ -163,16 +177,19 @@ class OpenCloseIT {
 
     @Test
     void strangerIsToldThatTheLedgerDoesNotAdmitIt() {
-        EmbeddedCluster alone =
-                new EmbeddedCluster(directory, 1, 0, new PoaEngine(), Parameters.DEFAULT); // no governors,
-        // who could admit it later
         Identity stranger = Identity.of(PrivateKey.generate(new SecureRandom()), java.util.Optional.empty());
-        assertThatThrownBy(() -> alone.builder(0)
-                        .identity(stranger)
-                        .storage(RocksDbStorage.at(directory.resolve("stranger")))
-                        .open())
-                .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("does not admit");
+        // Without governors, who could admit it later.
+        try (LocalCluster fixed = TokenLedger.in(directory.resolve("poa"))
+                .validators(1)
+                .engine(new PoaEngine())
+                .found()) {
+            assertThatThrownBy(() -> fixed.builder(0)
+                            .identity(stranger)
+                            .storage(RocksDbStorage.at(directory.resolve("stranger")))
+                            .open())
+                    .isInstanceOf(LedgerException.class)
+                    .hasMessageContaining("does not admit");
+        }
         assertThat(directory.resolve("stranger")).doesNotExist();
     }
 }

@@ -2,11 +2,9 @@ package org.tallystick.examples.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +31,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Parameters;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.TokenCalls;
 
@@ -55,7 +54,12 @@ class OtherEnginesIT {
     void validatorsAndObserverAgree(ConsensusEngine engine, Bytes settings) throws Exception {
         Parameters parameters =
                 Parameters.DEFAULT.toBuilder().engineSettings(settings).build();
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 1, engine, parameters).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory)
+                .observers(1)
+                .engine(engine)
+                .genesis(genesis -> genesis.parameters(parameters))
+                .found()
+                .startAll()) {
             AccountClient issuer = cluster.node(1).account(PrivateKey.generate(new SecureRandom()));
             AccountClient receiver = cluster.node(4).account(PrivateKey.generate(new SecureRandom()));
             Hash asset = TokenContract.assetId(issuer.id(), "EUR");
@@ -73,11 +77,9 @@ class OtherEnginesIT {
                         .isTrue();
             }
             long height = cluster.node(1).head().height();
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() ->
-                            cluster.all().stream().allMatch(node -> node.head().height() >= height));
+            cluster.awaitHeight(height);
             FinalBlock expected = cluster.node(0).chain().block(height).get().orElseThrow();
-            for (Ledger node : cluster.all()) {
+            for (Ledger node : cluster.nodes()) {
                 assertThat(node.chain().block(height).get().orElseThrow().hash())
                         .isEqualTo(expected.hash());
             }
@@ -86,7 +88,8 @@ class OtherEnginesIT {
 
     @Test
     void aNodeWithAnotherEngineThanTheGenesisNamesRefuses() {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0, new PoaEngine(), Parameters.DEFAULT)) {
+        try (LocalCluster cluster =
+                TokenLedger.in(directory).engine(new PoaEngine()).found()) {
             assertThatThrownBy(() ->
                             cluster.builder(0).engine(new SequencerEngine()).open())
                     .isInstanceOf(LedgerException.class)
@@ -98,12 +101,12 @@ class OtherEnginesIT {
     @Test
     void settingsOfAnotherEngineAreRefusedClearly() {
         Bytes settings = new PoaSettings(5, 300).encode();
-        try (EmbeddedCluster cluster = new EmbeddedCluster(
-                directory,
-                4,
-                0,
-                new PowEngine(),
-                Parameters.DEFAULT.toBuilder().engineSettings(settings).build())) {
+        Parameters parameters =
+                Parameters.DEFAULT.toBuilder().engineSettings(settings).build();
+        try (LocalCluster cluster = TokenLedger.in(directory)
+                .engine(new PowEngine())
+                .genesis(genesis -> genesis.parameters(parameters))
+                .found()) {
             assertThatThrownBy(() -> cluster.builder(0).open())
                     .isInstanceOf(LedgerException.class)
                     .hasMessageContaining("not those of pow");

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.p2p.TransportLimits;
 
@@ -24,9 +24,15 @@ class PeerPlacesIT {
 
     @Test
     void strangersDoNotKeepAMembersNodeOut(@TempDir Path directory) {
-        NettyTransport onePlace = NettyTransport.listen("127.0.0.1", 0).limits(TransportLimits.DEFAULT.withMaxPeers(1));
-        try (EmbeddedCluster cluster =
-                new EmbeddedCluster(directory, 1, 1, 1, new BftEngine(), Genesis.Builder::hybridNetwork)) {
+
+        try (LocalCluster cluster = TokenLedger.in(directory)
+                .validators(1)
+                .observers(1)
+                .outsiders(1)
+                .genesis(Genesis.Builder::hybridNetwork)
+                .found()) {
+            NettyTransport onePlace =
+                    NettyTransport.listen(cluster.address(VALIDATOR)).limits(TransportLimits.DEFAULT.withMaxPeers(1));
             Ledger validator = cluster.start(VALIDATOR, node -> node.transport(onePlace));
             cluster.start(STRANGER);
             await().atMost(PATIENCE).until(() -> validator.operations().peers().size() == 1);

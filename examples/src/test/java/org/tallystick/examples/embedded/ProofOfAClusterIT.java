@@ -23,6 +23,7 @@ import org.tallystick.examples.verify.Verify;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 
 /** A proof made by a running node of four, checked by the command that people use. */
@@ -43,7 +44,7 @@ class ProofOfAClusterIT {
         Path transfer;
         Path balance;
         Path history;
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             GenesisFile.save(genesis, cluster.genesis());
             Ledger node = cluster.node(1);
             await().atMost(Duration.ofSeconds(30)).until(() -> node.health().isRunning());
@@ -66,7 +67,7 @@ class ProofOfAClusterIT {
                                     .encode(new TokenContract.BalanceOf(asset, account.id()))));
             history = save(node, "history.proof", ProofRequest.history(1));
         }
-        assertThat(run(0, transfer, genesis)).contains("is final", "succeeded", "Attested by 3 of 4", "validator-");
+        assertThat(run(0, transfer, genesis)).contains("is final", "succeeded", "Attested by 3 of 4", "node-");
         assertThat(run(0, balance, genesis)).contains(": 120.");
         assertThat(run(0, history, genesis)).contains("nothing of it was changed");
         byte[] bytes = Files.readAllBytes(transfer);

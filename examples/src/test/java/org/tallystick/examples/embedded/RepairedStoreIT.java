@@ -29,10 +29,10 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.Receipt;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.TokenCalls;
 
 /** A validator whose sorted files have rotted in one place is made whole by its peers. */
@@ -48,9 +48,8 @@ class RepairedStoreIT {
     }
 
     /** Makes a chain of which node 3 has a block in a sorted file, and stops node 3; gives that block. */
-    private static FinalBlock fill(EmbeddedCluster cluster) throws Exception {
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.node(3).health().isRunning());
+    private static FinalBlock fill(LocalCluster cluster) throws Exception {
+        cluster.awaitRunning(3);
         AccountClient account = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
         issue(account, "BEFORE");
         Receipt receipt = issue(account, "ROTTEN");
@@ -99,11 +98,11 @@ class RepairedStoreIT {
 
     @Test
     void blockInADamagedFileIsFetchedFromPeersWhileTheNodeRuns() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             FinalBlock block = fill(cluster);
             long height = block.block().header().height();
-            damage(cluster.directory(3).resolve("db"), signatureIn(block));
-            StoreReport named = cluster.verify(3);
+            damage(cluster.storage(3).directory().resolve("db"), signatureIn(block));
+            StoreReport named = TokenLedger.verifyStore(cluster, 3);
             assertThat(named.findings())
                     .isNotEmpty()
                     .allSatisfy(finding -> assertThat(finding).isInstanceOf(StoreReport.BadBlock.class));
@@ -119,9 +118,9 @@ class RepairedStoreIT {
             assertThat(again.block()).isEqualTo(block.block());
             assertThat(again.receipts()).isEqualTo(block.receipts());
             cluster.stop(3);
-            StoreReport after = cluster.verify(3);
+            StoreReport after = TokenLedger.verifyStore(cluster, 3);
             assertThat(after.clean()).as(after.toString()).isTrue();
-            assertThat(cluster.directory(3).resolve("db.damaged")).doesNotExist();
+            assertThat(cluster.storage(3).directory().resolve("db.damaged")).doesNotExist();
         }
     }
 
@@ -139,13 +138,14 @@ class RepairedStoreIT {
 
     @Test
     void replacedStoreThatBeginsWithASnapshotGetsItsOldBlocksBack() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             FinalBlock block = fill(cluster);
-            damage(cluster.directory(3).resolve("db"), signatureIn(block)); // has to come from peers
+            damage(cluster.storage(3).directory().resolve("db"), signatureIn(block)); // has to come from peers
             change(cluster, ColumnFamily.BUCKETS); // is found at opening
             Ledger node = cluster.start(3, builder -> builder.snapshotSyncAbove(3));
             await().atMost(Duration.ofSeconds(60))
-                    .until(() -> cluster.directory(3)
+                    .until(() -> cluster.storage(3)
+                                    .directory()
                                     .resolve("db.damaged")
                                     .toFile()
                                     .exists()
@@ -163,16 +163,16 @@ class RepairedStoreIT {
                             .get(10, TimeUnit.SECONDS))
                     .isInstanceOf(ProofResult.Made.class);
             cluster.stop(3);
-            StoreReport after = cluster.verify(3);
+            StoreReport after = TokenLedger.verifyStore(cluster, 3);
             assertThat(after.clean()).as(after.toString()).isTrue();
             assertThat(after.blocks()).isEqualTo(after.height() + 1);
         }
     }
 
     /** Changes the last record of a column. */
-    private static void change(EmbeddedCluster cluster, ColumnFamily column) {
-        try (LedgerStore store = RocksDbStorage.at(cluster.directory(3))
-                .open(GenesisCodec.chainId(cluster.genesis()), FinalChain.SCHEMA_VERSION)) {
+    private static void change(LocalCluster cluster, ColumnFamily column) {
+        try (LedgerStore store =
+                cluster.storage(3).open(GenesisCodec.chainId(cluster.genesis()), FinalChain.SCHEMA_VERSION)) {
             List<WriteBatch> damage = new ArrayList<>();
             store.scan(column, new byte[0], null, (key, value) -> {
                 value[value.length - 1] ^= 1;
@@ -185,7 +185,7 @@ class RepairedStoreIT {
 
     @Test
     void damageInTheStateIsFoundAndTheStoreReplacedWithAllItsBlocks() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             FinalBlock block = fill(cluster);
             change(cluster, ColumnFamily.STATE); // opening does not read it
             Ledger node = cluster.start(3);
@@ -201,9 +201,9 @@ class RepairedStoreIT {
                     .orElseThrow();
             assertThat(again.block()).isEqualTo(block.block());
             assertThat(again.receipts()).isEqualTo(block.receipts()); // each node has other votes in its certificates
-            assertThat(cluster.directory(3).resolve("db.damaged")).isDirectory();
+            assertThat(cluster.storage(3).directory().resolve("db.damaged")).isDirectory();
             cluster.stop(3);
-            StoreReport after = cluster.verify(3);
+            StoreReport after = TokenLedger.verifyStore(cluster, 3);
             assertThat(after.clean()).as(after.toString()).isTrue();
         }
     }

@@ -19,6 +19,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.StoreReport;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
@@ -30,23 +31,23 @@ class RestoredValidatorIT {
 
     @Test
     void validatorRestoredFromABackupFollowsAndDoesNotVote() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             cluster.awaitRunning(3);
-            AccountClient account = cluster.account(0);
-            EmbeddedCluster.issue(account);
-            Path file = directory.resolve("validator-3.backup");
+            AccountClient account = TokenLedger.newAccount(cluster.node(0));
+            TokenLedger.issue(account);
+            Path file = directory.resolve("node-3.backup");
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> cluster.node(3).head().height() > 0);
             BlockRef saved = cluster.node(3).operations().backup(file).get(20, TimeUnit.SECONDS);
             for (int i = 0; i < 5; i++) {
-                EmbeddedCluster.issue(account);
+                TokenLedger.issue(account);
             }
-            cluster.node(3).close();
+            cluster.stop(3);
             RocksDbStorage place = RocksDbStorage.at(directory.resolve("restored"));
             LedgerStores.restore(file, place, cluster.genesis());
             Ledger restored = cluster.start(3, builder -> builder.storage(place));
             assertThat(restored.head().height()).isGreaterThanOrEqualTo(saved.height());
-            EmbeddedCluster.issue(account);
+            TokenLedger.issue(account);
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> restored.head().height() >= height);
             await().atMost(Duration.ofSeconds(30))
@@ -57,8 +58,9 @@ class RestoredValidatorIT {
 
     @Test
     void singleValidatorContinuesFromABackup() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 1, 0).startAll()) {
-            EmbeddedCluster.issue(cluster.account(0));
+        try (LocalCluster cluster =
+                TokenLedger.in(directory).validators(1).found().startAll()) {
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
             Path file = directory.resolve("only.backup");
             BlockRef saved = cluster.node(0).operations().backup(file).get(20, TimeUnit.SECONDS);
             cluster.stop(0);
@@ -67,7 +69,7 @@ class RestoredValidatorIT {
             for (int start = 0; start < 2; start++) { // its new votes are on record the second time
                 Ledger restored = cluster.start(0, builder -> builder.storage(place));
                 assertThat(restored.head().height()).isGreaterThanOrEqualTo(saved.height());
-                EmbeddedCluster.issue(cluster.account(0));
+                TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
                 restored.close();
             }
         }
@@ -83,21 +85,21 @@ class RestoredValidatorIT {
 
     @Test
     void validatorWhoseWholeDirectoryWasRolledBackFollowsAndDoesNotVote() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             cluster.awaitRunning(3);
-            AccountClient account = cluster.account(0);
-            EmbeddedCluster.issue(account);
+            AccountClient account = TokenLedger.newAccount(cluster.node(0));
+            TokenLedger.issue(account);
             cluster.stop(3);
-            copy(cluster.directory(3), directory.resolve("image")); // votes included
+            copy(cluster.storage(3).directory(), directory.resolve("image")); // votes included
             cluster.start(3);
             cluster.awaitRunning(3);
             for (int i = 0; i < 5; i++) {
-                EmbeddedCluster.issue(account);
+                TokenLedger.issue(account);
             }
             cluster.stop(3);
             Ledger rolledBack =
                     cluster.start(3, builder -> builder.storage(RocksDbStorage.at(directory.resolve("image"))));
-            EmbeddedCluster.issue(account);
+            TokenLedger.issue(account);
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> rolledBack.head().height() >= height);
             await().atMost(Duration.ofSeconds(30))
@@ -108,27 +110,27 @@ class RestoredValidatorIT {
 
     @Test
     void damagedStoreIsSetAsideAndFetchedAnewAndItsVotesStay() throws Exception {
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0).startAll()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             cluster.awaitRunning(3);
-            AccountClient account = cluster.account(0);
+            AccountClient account = TokenLedger.newAccount(cluster.node(0));
             for (int i = 0; i < 5; i++) {
-                EmbeddedCluster.issue(account);
+                TokenLedger.issue(account);
             }
             cluster.stop(3);
-            damageManifest(cluster.directory(3).resolve("db"));
-            assertThatThrownBy(() -> cluster.verify(3))
+            damageManifest(cluster.storage(3).directory().resolve("db"));
+            assertThatThrownBy(() -> TokenLedger.verifyStore(cluster, 3))
                     .isInstanceOfSatisfying(
                             StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.CORRUPT));
             Ledger repaired = cluster.start(3);
-            EmbeddedCluster.issue(account);
+            TokenLedger.issue(account);
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> repaired.head().height() >= height);
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> repaired.health() instanceof Health.Running running
                             && running.role() == Health.Role.VALIDATOR);
-            assertThat(cluster.directory(3).resolve("db.damaged")).isDirectory();
+            assertThat(cluster.storage(3).directory().resolve("db.damaged")).isDirectory();
             cluster.stop(3);
-            StoreReport report = cluster.verify(3);
+            StoreReport report = TokenLedger.verifyStore(cluster, 3);
             assertThat(report.clean()).as(report.toString()).isTrue();
         }
     }

@@ -7,6 +7,7 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** The application may register security providers in any order, and change it while nodes run. */
 class SecurityProvidersIT {
@@ -20,19 +21,19 @@ class SecurityProvidersIT {
     @Test
     void nodesConnectAndAgreeWhateverProviderComesFirst(@TempDir Path directory) throws Exception {
         Security.insertProviderAt(other, 1);
-        try (EmbeddedCluster cluster = new EmbeddedCluster(directory, 4, 0)) {
+        try (LocalCluster cluster = TokenLedger.in(directory).found()) {
             cluster.startAll();
-            EmbeddedCluster.issue(cluster.account(0));
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
 
             Security.removeProvider(other.getName());
             cluster.stop(3);
             cluster.start(3);
-            EmbeddedCluster.issue(cluster.account(3));
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(3)));
 
             Security.insertProviderAt(other, 1);
             cluster.stop(2);
             cluster.start(2);
-            EmbeddedCluster.issue(cluster.account(2));
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(2)));
         }
     }
 }

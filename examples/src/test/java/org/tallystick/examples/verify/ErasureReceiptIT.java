@@ -22,7 +22,7 @@ class ErasureReceiptIT extends Holders {
     private static final String NO_RECEIPT = "NOT the whole receipt";
 
     private String check(long order, UnaryOperator<List<Claim>> change) throws IOException {
-        Proof proof = nodes[TOWN].prove(new ReceiptOf(order)).join().resultOrThrow();
+        Proof proof = node(TOWN).prove(new ReceiptOf(order)).join().resultOrThrow();
         Path file = Files.write(
                 directory.resolve("receipt"),
                 new Proof(
@@ -33,7 +33,7 @@ class ErasureReceiptIT extends Holders {
                                 change.apply(proof.claims()))
                         .toBytes()
                         .toArray());
-        GenesisFile.save(directory.resolve("genesis.json"), nodes[TOWN].genesis());
+        GenesisFile.save(directory.resolve("genesis.json"), node(TOWN).genesis());
         StringWriter out = new StringWriter();
         VerifyCommand.run(
                 new PrintWriter(out, true),
@@ -47,7 +47,7 @@ class ErasureReceiptIT extends Holders {
     @Test
     void itNamesTheOrderEachWordAndWhoIsMissing() throws IOException {
         Hash id = claim(0);
-        nodes[ARCHIVE].close();
+        cluster.stop(ARCHIVE);
         long order = erase(id);
         awaitMissing(order, "archive");
         assertThat(check(order, all -> all))
@@ -66,7 +66,7 @@ class ErasureReceiptIT extends Holders {
 
     /** The result is rejected if a block has been made since the first claims. */
     private List<Claim> withOrder(long order, List<Claim> claims) {
-        Proof other = nodes[TOWN].prove(new ReceiptOf(order)).join().resultOrThrow();
+        Proof other = node(TOWN).prove(new ReceiptOf(order)).join().resultOrThrow();
         return Stream.concat(claims.stream(), other.claims().stream()).toList();
     }
 
