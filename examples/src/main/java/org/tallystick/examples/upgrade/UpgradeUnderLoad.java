@@ -4,10 +4,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -24,27 +26,34 @@ import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** Changes a contract, adds another and raises the protocol under load, and checks that the clients have lost nothing by it. */
 public final class UpgradeUnderLoad {
+    private static final int VALIDATORS = 4;
     private static final int POOLS = 25;
     private static final int LATE_NODE = 3;
     private static final long MAX_PAUSE_MS = 2_000;
 
-    private final UpgradeCluster cluster;
+    private final LocalCluster cluster;
     private final PrintStream out;
+    private final NodeId observer;
+    private final AtomicInteger turn = new AtomicInteger();
     private final long begun = System.nanoTime();
 
-    private UpgradeUnderLoad(UpgradeCluster cluster, PrintStream out) {
+    private UpgradeUnderLoad(LocalCluster cluster, PrintStream out) {
         this.cluster = cluster;
         this.out = out;
+        this.observer = cluster.identity(VALIDATORS).nodeId();
     }
 
     /** Runs it in a temporary directory. Exits with 0 only if every check holds. */
     public static void main(String[] words) throws Exception {
         Path directory = Files.createTempDirectory("tallystick-upgrade-");
         boolean good;
-        try (UpgradeCluster cluster = new UpgradeCluster(directory)) {
+        try (LocalCluster cluster = found(directory)) {
             good = new UpgradeUnderLoad(cluster, new PrintStream(System.out, true, StandardCharsets.UTF_8)).run();
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
@@ -55,33 +64,68 @@ public final class UpgradeUnderLoad {
         System.exit(good ? 0 : 1);
     }
 
+    /** Four validators with their governors, and an observer that starts last. */
+    private static LocalCluster found(Path directory) {
+        Parameters parameters = Parameters.DEFAULT.toBuilder()
+                .viewTimeout(Duration.ofMillis(500), Duration.ofSeconds(10))
+                .build();
+        return LocalCluster.in(directory)
+                .network("upgrade")
+                .validators(VALIDATORS)
+                .observers(1)
+                .builtInContracts(TokenContract.ID)
+                .contract(new Visits())
+                .genesis(genesis -> genesis.parameters(parameters))
+                .found();
+    }
+
+    /** The validators in turn, without those that are stopped or catching up. */
+    private Ledger nextValidator() {
+        List<Ledger> started = cluster.nodes().stream()
+                .filter(node -> !node.nodeId().equals(observer))
+                .toList();
+        List<Ledger> running =
+                started.stream().filter(node -> node.health().isRunning()).toList();
+        List<Ledger> candidates = running.isEmpty() ? started : running;
+        return candidates.get(turn.incrementAndGet() % candidates.size());
+    }
+
+    private boolean haveTheSameHead() {
+        return cluster.nodes().stream().map(Ledger::head).distinct().count() == 1;
+    }
+
     private boolean run() throws Exception {
-        IntStream.range(0, UpgradeCluster.VALIDATORS).forEach(number -> cluster.start(number, new Visits()));
+        IntStream.range(0, VALIDATORS).forEach(number -> cluster.start(number));
         await(
                 "Four validators are connected.",
-                () -> IntStream.range(0, UpgradeCluster.VALIDATORS)
+                () -> IntStream.range(0, VALIDATORS)
                         .allMatch(number -> cluster.node(number).health() instanceof Health.Running running
                                 && running.warningsOf(Health.ValidatorsOffline.class)
                                         .isEmpty()));
-        PrivateKey payer = UpgradeCluster.newKey();
-        AccountId payee = AccountCodec.idOf(UpgradeCluster.newKey().publicKey());
+        PrivateKey payer = cluster.accountKey("payer");
+        AccountId payee = AccountCodec.idOf(cluster.accountKey("payee").publicKey());
         Hash euro = call(new TokenContract.Issue("EUR", AccountCodec.idOf(payer.publicKey()), Amount.of(1_000_000)));
         try (SteadyLoad transfers = new SteadyLoad(
-                        cluster::anyNode, payer, 200, number -> new TokenContract.Transfer(euro, payee, Amount.of(1)));
+                        this::nextValidator,
+                        payer,
+                        200,
+                        number -> new TokenContract.Transfer(euro, payee, Amount.of(1)));
                 SteadyLoad visits = new SteadyLoad(
-                        cluster::anyNode, UpgradeCluster.newKey(), 50, number -> new Visits.Visit(number % POOLS))) {
+                        this::nextValidator,
+                        cluster.accountKey("visitor"),
+                        50,
+                        number -> new Visits.Visit(number % POOLS))) {
             await("Four nodes take 200 transfers and 50 visits a second.", () -> transfers.succeeded() > 2_000);
             changeTheContract();
             addAContractAndRaiseTheProtocol();
-            startWithEverything(
-                    UpgradeCluster.VALIDATORS, "A fifth node has executed every block, through all versions.");
+            startWithEverything(VALIDATORS, "A fifth node has executed every block, through all versions.");
             transfers.stop();
             visits.stop();
             await(
                     "Every call has its outcome, and five state roots are equal.",
-                    () -> transfers.isSettled() && visits.isSettled() && cluster.agree());
+                    () -> transfers.isSettled() && visits.isSettled() && haveTheSameHead());
 
-            Ledger fifth = cluster.node(UpgradeCluster.VALIDATORS);
+            Ledger fifth = cluster.node(VALIDATORS);
             long paid =
                     fifth.query(new TokenContract.BalanceOf(euro, payee)).join().units();
             long visited = LongStream.range(0, POOLS)
@@ -149,9 +193,13 @@ public final class UpgradeUnderLoad {
     }
 
     private void startWithEverything(int number, String then) throws InterruptedException {
-        Ledger node = cluster.start(number, new Visits(), new VisitsV2(), new Guestbook());
-        long height =
-                cluster.node((number + 1) % UpgradeCluster.VALIDATORS).head().height() + 50;
+        // Without snapshots, so that a new node executes every version.
+        Ledger node = cluster.start(
+                number,
+                builder -> builder.contract(new VisitsV2())
+                        .contract(new Guestbook())
+                        .snapshotSyncAbove(Long.MAX_VALUE));
+        long height = cluster.node((number + 1) % VALIDATORS).head().height() + 50;
         await(then, () -> node.health().isRunning() && node.head().height() > height);
     }
 
@@ -167,7 +215,7 @@ public final class UpgradeUnderLoad {
 
     private <R> R call(Call<R> call) {
         return cluster.node(0)
-                .account(UpgradeCluster.newKey())
+                .account(cluster.accountKey("operator"))
                 .call(call)
                 .join()
                 .resultOrThrow();
