@@ -70,7 +70,8 @@ public record TownNode(
         return Identity.openOrCreate(file, passphrase());
     }
 
-    private static char[] passphrase() {
+    /** The passphrase of the key files and the vault. */
+    public static char[] passphrase() {
         return System.getenv().getOrDefault("TOWN_PASSPHRASE", "made-up town").toCharArray();
     }
 
@@ -97,8 +98,8 @@ public record TownNode(
         return URI.create("http://127.0.0.1:" + httpPort);
     }
 
-    /** Starts node, application and gateway. Closing the ledger ends all three. */
-    public Ledger open(Path home, Clock clock) {
+    /** The node with its application and gateway. Closing the ledger that it opens ends all three. */
+    public LedgerBuilder builder(Path home, Clock clock) {
         TownApplication application =
                 new TownApplication(this, keys(home.resolve("service.key")).nodeKey());
         LedgerBuilder builder = Ledger.builder()
@@ -125,10 +126,9 @@ public record TownNode(
         GatewayLimits limits =
                 new GatewayLimits(1_000, 10_000, Duration.ofSeconds(20)); // all clients share one address
         return builder.service(HttpGateway.listen("127.0.0.1", httpPort)
-                        .publicScope("client")
-                        .limits(limits)
-                        .application(application))
-                .open();
+                .publicScope("client")
+                .limits(limits)
+                .application(application));
     }
 
     private static Optional<String> declaredLoss(Path home) {

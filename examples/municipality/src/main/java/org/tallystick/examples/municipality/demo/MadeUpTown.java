@@ -1,9 +1,6 @@
 package org.tallystick.examples.municipality.demo;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,19 +9,14 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.access.AccessContract;
@@ -32,7 +24,6 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.Change;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.crypto.Identity;
@@ -46,11 +37,9 @@ import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
-import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** Four organisations on this machine, each with a node, an application and a directory. It holds the keys of all governors. */
 public final class MadeUpTown implements AutoCloseable {
@@ -60,10 +49,18 @@ public final class MadeUpTown implements AutoCloseable {
     static final String AUDITOR = "auditor";
     static final List<String> ORGANISATIONS = List.of(Casework.TOWN, NEIGHBOUR, FOUNDATION, AUDITOR);
 
+    /** In the order in which they vote, so that the other three decide without the municipality. */
+    private static final List<String> GOVERNORS = List.of(FOUNDATION, NEIGHBOUR, AUDITOR, Casework.TOWN);
+
+    /** Seven years after the end of the last right. */
+    private static final int RETENTION_DAYS = 9 * 366;
+
+    private static final Duration READING_PERIOD = Duration.ofDays(20 * 365);
+
     final Path directory;
     private final boolean processes;
     private final SharedClock clock;
-    private final Map<String, Runnable> stoppers = new ConcurrentHashMap<>();
+    private final LocalCluster cluster;
     private final Map<String, TownNode> settings = new ConcurrentHashMap<>();
     private final String seed;
     private volatile Ledger ledger;
@@ -77,99 +74,100 @@ public final class MadeUpTown implements AutoCloseable {
             Files.writeString(directory.resolve("seed"), PrintedCodes.random().toHex());
         }
         this.seed = Files.readString(directory.resolve("seed"));
+        this.cluster = LocalCluster.in(directory)
+                .network("kerfstede")
+                .names(ORGANISATIONS.toArray(String[]::new))
+                .governors(GOVERNORS.toArray(String[]::new))
+                .genesis(Genesis.Builder::closedNetwork)
+                .builtInContracts(AttachmentsContract.ID, AccountsContract.ID)
+                .contract(new Entitlement())
+                .contract(new Casework())
+                .found();
     }
 
-    /** Starts all nodes; in a new directory it founds the ledger first. */
+    /** Starts all nodes. In a new directory it installs them first, and has the governors give out the first roles. */
     public void open() throws IOException {
-        List<Call<?>> founding = Files.exists(home(AUDITOR)) ? List.of() : found();
+        boolean isNew = !Files.exists(home(AUDITOR));
+        List<Call<?>> firstDecision = new ArrayList<>();
+        if (isNew) {
+            for (String name : ORGANISATIONS) {
+                AccountId service = install(name);
+                firstDecision.addAll(rolesOfTheService(name, service));
+            }
+            firstDecision.addAll(commonRules());
+        }
+        if (processes) {
+            Files.createDirectories(directory.resolve(NodeProcess.NATIVE));
+        }
         ORGANISATIONS.parallelStream().forEach(this::start);
-        ledger.ready().orTimeout(2, TimeUnit.MINUTES).join();
-        if (!founding.isEmpty()) {
-            decide(founding.toArray(Call<?>[]::new));
+        cluster.awaitRunning(indexOf(FOUNDATION));
+        if (isNew) {
+            decide(firstDecision.toArray(Call<?>[]::new));
         }
         ORGANISATIONS.forEach(this::awaitServing);
     }
 
-    private List<Call<?>> found() throws IOException {
-        Genesis.Builder genesis = Genesis.builder("kerfstede", BftEngine.NAME, now())
-                .closedNetwork()
-                .contract(AttachmentsContract.ID, 1)
-                .contract(AccountsContract.ID, 1)
-                .contract(new Entitlement().ref())
-                .contract(new Casework().ref());
-        List<Call<?>> calls = new ArrayList<>();
-        List<Governor> governors = new ArrayList<>();
-        List<PublicKey> nodes = new ArrayList<>();
-        List<Integer> ports = new Random()
-                .ints(1_000, 20_000, 30_000)
-                .distinct()
-                .filter(MadeUpTown::isFree)
-                .limit(8)
-                .boxed()
+    private static int indexOf(String organisation) {
+        return ORGANISATIONS.indexOf(organisation);
+    }
+
+    /** Writes the files with which an organisation opens its node: keys, genesis and settings. Returns its application's account. */
+    private AccountId install(String name) throws IOException {
+        Path home = Files.createDirectories(home(name));
+        cluster.exportIdentity(indexOf(name), home.resolve("node.key"), TownNode.passphrase());
+        Identity service = TownNode.keys(home.resolve("service.key"));
+
+        GenesisFile.save(home.resolve("genesis.json"), cluster.genesis());
+
+        List<Integer> ports = IntStream.range(0, cluster.size())
+                .mapToObj(index -> cluster.address(index).getPort())
                 .toList();
-        for (String name : ORGANISATIONS) {
-            int at = nodes.size();
-            Identity node = TownNode.keys(Files.createDirectories(home(name)).resolve("node.key"));
-            AccountId service = AccountCodec.idOf(
-                    TownNode.keys(home(name).resolve("service.key")).nodeKey().publicKey());
-            genesis.validator(node.validator(name));
-            nodes.add(node.nodeId().key());
-            governors.add(new Governor(
-                    name,
-                    AccountCodec.idOf(key(name).publicKey()),
-                    key("recovery " + name).publicKey()));
-            settings.put(
-                    name,
-                    new TownNode(
-                            name,
-                            "Kerfstede",
-                            "tel. 14\u00a00000, Marktplein\u00a01",
-                            IBAN,
-                            code('T', name),
-                            ports.get(at),
-                            ports.subList(0, 4),
-                            ports.get(4 + at),
-                            directory.resolve("backups").toString()));
-            calls.add(new MembersContract.AdmitAccount(name, service));
-            calls.add(grant(settings.get(name).staffRole() + "-admin", service, ""));
-            if (at == 0) {
-                Stream.of(
-                                Entitlement.ISSUER,
-                                Entitlement.PAYER,
-                                AttachmentsContract.CONTROLLER,
-                                MembersContract.GATEKEEPER)
-                        .forEach(role -> calls.add(grant(role, service, name)));
-            }
+        TownNode node = new TownNode(
+                name,
+                "Kerfstede",
+                "tel. 14\u00a00000, Marktplein\u00a01",
+                IBAN,
+                code('T', name),
+                ports.get(indexOf(name)),
+                ports,
+                cluster.reservePort(),
+                directory.resolve("backups").toString());
+        node.save(home);
+        settings.put(name, node);
+        return AccountCodec.idOf(service.nodeKey().publicKey());
+    }
+
+    /** Admits the account of an organisation's application, which gives roles to its staff. The municipality's runs the schemes. */
+    private List<Call<?>> rolesOfTheService(String name, AccountId service) {
+        List<Call<?>> calls = new ArrayList<>();
+        calls.add(new MembersContract.AdmitAccount(name, service));
+        calls.add(grant(settings(name).staffRole() + "-admin", service, ""));
+        if (name.equals(Casework.TOWN)) {
+            Stream.of(Entitlement.ISSUER, Entitlement.PAYER, AttachmentsContract.CONTROLLER, MembersContract.GATEKEEPER)
+                    .forEach(role -> calls.add(grant(role, service, name)));
         }
-        governors.sort(Comparator.comparing(Governor::account));
-        Genesis first = genesis.governance(new Governance(governors, 3, 3)).build();
-        for (String name : ORGANISATIONS) {
-            GenesisFile.save(home(name).resolve("genesis.json"), first);
-            settings.get(name).save(home(name));
-        }
+        return calls;
+    }
+
+    /** Who administers the roles of staff, and who holds and reads the dossiers. */
+    private List<Call<?>> commonRules() {
+        List<Call<?>> calls = new ArrayList<>();
         Stream.of(IdentityService.OFFICER, HttpGateway.ROLE)
                 .forEach(role -> calls.add(new AccessContract.SetAdminRole(role, role + "-admin")));
         Deposit.DataClass benefits = new Deposit.DataClass(Casework.TOWN, "benefits");
-        calls.add(new AttachmentRecords.SetClass(
-                benefits, 9 * 366, 0, nodes.subList(0, 2))); // seven years after the last right
+        List<PublicKey> holders = Stream.of(Casework.TOWN, NEIGHBOUR)
+                .map(name -> cluster.identity(indexOf(name)).nodeId().key())
+                .toList();
+        calls.add(new AttachmentRecords.SetClass(benefits, RETENTION_DAYS, 0, holders));
         calls.add(new AttachmentRecords.AllowReading(
                 benefits,
-                new AttachmentRecords.ReadGrant(
-                        Entitlement.ISSUER, "administration", now().plus(Duration.ofDays(20 * 365)))));
+                new AttachmentRecords.ReadGrant(Entitlement.ISSUER, "administration", now().plus(READING_PERIOD))));
         return calls;
     }
 
     private static Call<?> grant(String role, AccountId account, String scope) {
         return new AccessContract.Grant(
                 new AccessContract.Holder(role, account, scope), AccessContract.Terms.UNLIMITED);
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private Path home(String name) {
@@ -183,24 +181,23 @@ public final class MadeUpTown implements AutoCloseable {
     }
 
     void start(String name) {
-        settings.put(name, TownNode.load(home(name)));
+        Path home = home(name);
+        TownNode node = TownNode.load(home);
+        settings.put(name, node);
         if (processes && !name.equals(FOUNDATION)) {
-            try {
-                stoppers.put(name, NodeProcess.start(home(name)));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        } else {
-            Ledger opened = settings.get(name).open(home(name), clock.withZone(ZoneOffset.UTC));
-            stoppers.put(name, opened::close);
-            if (name.equals(FOUNDATION)) {
-                ledger = opened;
-            }
+            cluster.spawn(indexOf(name), NodeProcess.command(home));
+            return;
+        }
+        // The node comes from the organisation's own files, as it would in earnest.
+        Ledger opened = cluster.start(indexOf(name), unused -> node.builder(home, clock.withZone(ZoneOffset.UTC)));
+        if (name.equals(FOUNDATION)) {
+            ledger = opened;
         }
     }
 
+    /** A node in a process of its own gets no warning. */
     void stop(String name) {
-        Optional.ofNullable(stoppers.remove(name)).ifPresent(Runnable::run);
+        cluster.kill(indexOf(name));
     }
 
     void awaitServing(String name) {
@@ -231,16 +228,7 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** Three of the four governors agree. */
     void decide(Call<?>... calls) {
-        AccountClient first = ledger.account(key(FOUNDATION));
-        Hash id = first.call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))
-                .join()
-                .resultOrThrow();
-        for (String other : List.of(NEIGHBOUR, AUDITOR)) {
-            ledger.account(key(other))
-                    .call(new GovernanceContract.Approve(first.id(), id))
-                    .join()
-                    .resultOrThrow();
-        }
+        cluster.decideThrough(ledger, calls);
     }
 
     /** The foundation's node. */
@@ -274,7 +262,7 @@ public final class MadeUpTown implements AutoCloseable {
     }
 
     TownClient governor(String name) {
-        return new TownClient(this, name, key(name));
+        return new TownClient(this, name, cluster.governorKey(GOVERNORS.indexOf(name)));
     }
 
     /** A member of an organisation's staff, signed in for today. */
@@ -287,5 +275,6 @@ public final class MadeUpTown implements AutoCloseable {
     @Override
     public void close() {
         ORGANISATIONS.forEach(this::stop);
+        cluster.close();
     }
 }

@@ -1,15 +1,13 @@
 package org.tallystick.examples.municipality.demo;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
 import org.tallystick.api.Ledger;
 import org.tallystick.examples.municipality.TownNode;
+import org.tallystick.node.cluster.ChildJvm;
 
 /** One node with its application in a process of its own, which ends with its standard input. */
 public final class NodeProcess {
@@ -18,31 +16,24 @@ public final class NodeProcess {
 
     private NodeProcess() {}
 
-    /** The argument is the node's directory. */
+    /** The arguments are the town's directory, the node's index, and the directory in which the node is at home now. */
     public static void main(String[] arguments) throws IOException {
-        Path home = Path.of(arguments[0]);
-        try (Ledger running =
-                TownNode.load(home).open(home, new SharedClock(home.getParent()).withZone(ZoneOffset.UTC))) {
+        System.setOut(System.err); // only that goes to the log
+        Clock clock = new SharedClock(Path.of(arguments[0])).withZone(ZoneOffset.UTC);
+        Path home = Path.of(arguments[2]);
+        try (Ledger running = TownNode.load(home).builder(home, clock).open()) {
             System.in.readAllBytes();
         }
     }
 
-    /** Starts one, and returns what kills it without warning. */
-    static Runnable start(Path home) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of(
-                "-Djava.io.tmpdir=" + Files.createDirectories(home.resolveSibling(NATIVE)),
-                "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
-                "-cp",
-                System.getProperty("java.class.path"),
-                NodeProcess.class.getName(),
-                home.toString()));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(new File(home + ".log")))
-                .start();
-        return () -> process.destroyForcibly().onExit().join();
+    /** The command for the node in a directory, with the options of this JVM. */
+    static ChildJvm.Command command(Path home) {
+        return ChildJvm.command(NodeProcess.class)
+                .jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments())
+                .jvmOptions("-Djava.io.tmpdir=" + home.resolveSibling(NATIVE))
+                .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
+                .arguments(home)
+                .errorsTo(Path.of(home + ".log"))
+                .endsWithItsInput();
     }
 }
