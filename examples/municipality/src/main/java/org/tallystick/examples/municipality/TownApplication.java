@@ -22,7 +22,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,8 +48,6 @@ import tools.jackson.databind.JsonNode;
 /** Serves the pages, and hands each request to its {@link Endpoint} if the caller may use it. */
 final class TownApplication implements WebApplication, LedgerService {
     private static final Logger LOG = LoggerFactory.getLogger(TownApplication.class);
-    private static final String FILES =
-            "index.html town.css town.js kit.js texts.js office.js families.js holder.js till.js outbox.js auditor.js offline.js example.csv";
 
     private record Target(Object on, Method method) {}
 
@@ -105,7 +102,7 @@ final class TownApplication implements WebApplication, LedgerService {
 
     @Override
     public Map<String, URL> files() {
-        return Stream.of(FILES.split(" ")).collect(Collectors.toMap(name -> name, TownApplication.class::getResource));
+        return TownPages.files();
     }
 
     @Override

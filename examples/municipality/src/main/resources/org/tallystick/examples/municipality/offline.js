@@ -1,11 +1,24 @@
-// A service worker: without connection, the till's page opens from the copies that outbox.js has made.
-addEventListener('fetch', (event) => {
-  if (event.request.method === 'GET') event.respondWith(answer(event.request));
-});
+// A service worker: without connection, the till opens from the copies that till/install.js has made.
+// It lies in this folder because a service worker serves only the pages at or below its own address.
 
-/** A proxy answers with 502 or above while the gateway behind it is away. */
-async function answer(request) {
+/** A proxy answers with this status or a higher one while the gateway behind it is down. */
+const BAD_GATEWAY = 502;
+
+/**
+ * The server's response, or the copy if the server cannot be reached.
+ * @param {Request} request
+ * @returns {Promise<Response>}
+ */
+async function respond(request) {
   const response = await fetch(request).catch(() => Response.error());
-  const away = response.type === 'error' || response.status >= 502;
-  return (away && (await caches.match(request))) || response;
+  const isUnreachable = response.type === 'error' || response.status >= BAD_GATEWAY;
+  const copy = isUnreachable ? await caches.match(request) : undefined;
+  return copy ?? response;
 }
+
+addEventListener('fetch', (event) => {
+  const fetching = /** @type {FetchEvent} */ (event);
+  if (fetching.request.method === 'GET') {
+    fetching.respondWith(respond(fetching.request));
+  }
+});

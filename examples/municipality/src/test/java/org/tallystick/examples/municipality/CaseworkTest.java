@@ -24,7 +24,8 @@ class CaseworkTest {
     @Test
     void everyRefusalHasWordsOnThePages() throws IOException {
         Path sources = Path.of("src/main/java/org/tallystick/examples/municipality");
-        String texts = Files.readString(Path.of(sources.toString().replace("java", "resources"), "texts.js"));
+        String texts =
+                Files.readString(Path.of(sources.toString().replace("java", "resources"), "texts/reasons-en.js"));
         try (Stream<Path> files = Files.list(sources)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Pattern.compile("(?:require|OperationRejectedException)\\([^;]*?\"([A-Z][a-z]\\w+)\"\\)")

@@ -1,0 +1,23 @@
+// Asking a person, and moving the credit to another phone.
+/** @import { Content } from '../types.js' */
+import { card, el, note } from '../../parts.js';
+import { buttons } from '../shared/forms.js';
+import { questionsCard } from '../shared/questions.js';
+import { ask } from '../shared/server.js';
+import { codeBlock, qrCode } from '../shared/widgets.js';
+import { t } from '../texts/texts.js';
+
+/** @returns {Promise<Content>} */
+export async function drawHelp() {
+  return [await questionsCard(), movingCard()];
+}
+
+function movingCard() {
+  return card(t('moving.title'), el('p', t('moving.intro')), buttons({ label: t('moving.showCode'), run: movingCode }));
+}
+
+async function movingCode() {
+  const code = await ask('movingCode');
+  const address = `${location.origin}${location.pathname}#/holder?code=${code}`;
+  return el('div.centre', await qrCode(address), codeBlock(code), note('warn', t('moving.keepSecret')));
+}
