@@ -115,7 +115,7 @@ public record Metrics(
                 health.warningsOf(Health.ClockDifference.class).stream()
                         .mapToLong(clock -> clock.ahead().toSeconds())
                         .sum()));
-        each(all, "validator_online", "1 when the validator takes part", one -> one.online() ? 1 : 0);
+        each(all, "validator_online", "1 when the validator takes part", validator -> validator.online() ? 1 : 0);
         each(all, "validator_proposed_total", "Final blocks that the validator made", Participation::proposed);
         each(all, "validator_signed_total", "Certificates that the validator signed", Participation::signed);
         histogram(all, "verification", "Time to verify a batch of signatures", verification);

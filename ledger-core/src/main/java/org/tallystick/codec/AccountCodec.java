@@ -55,10 +55,11 @@ public final class AccountCodec {
 
     static AccountRecord read(CanonicalReader in) throws MalformedException {
         in.version("account", VERSION);
-        List<PublicKey> keys = in.list(in.u8("number of keys"), one -> one.publicKey("account key"));
+        List<PublicKey> keys = in.list(in.u8("number of keys"), reader -> reader.publicKey("account key"));
         int threshold = in.u8("threshold");
-        List<AccountId> delegates = in.list(in.u8("number of delegates"), one -> new AccountId(one.hash("delegate")));
-        return in.part("account", one -> new AccountRecord(keys, threshold, delegates));
+        List<AccountId> delegates =
+                in.list(in.u8("number of delegates"), reader -> new AccountId(reader.hash("delegate")));
+        return in.part("account", reader -> new AccountRecord(keys, threshold, delegates));
     }
 
     /** Whether some keys suffice to sign for an account, which has a record or else only its first key. */

@@ -79,17 +79,17 @@ public final class GenesisCodec {
             throw new MalformedException("open network is 0 or 1, not " + open);
         }
         List<NodeId> nodes =
-                in.list(in.u32("number of nodes", Genesis.MAX_NODES), one -> new NodeId(one.publicKey("node")));
+                in.list(in.u32("number of nodes", Genesis.MAX_NODES), reader -> new NodeId(reader.publicKey("node")));
         Parameters parameters = ConfigCodec.readParameters(in);
         List<ContractRef> contracts = in.list(
                 in.u32("number of contracts", Genesis.MAX_CONTRACTS),
-                one -> new ContractRef(
-                        new ContractId(one.text("contract", MAX_TEXT)),
-                        one.u32("version of a contract", Integer.MAX_VALUE),
-                        one.bytes32("schema of a contract", ContractRef.MAX_SCHEMA)));
+                reader -> new ContractRef(
+                        new ContractId(reader.text("contract", MAX_TEXT)),
+                        reader.u32("version of a contract", Integer.MAX_VALUE),
+                        reader.bytes32("schema of a contract", ContractRef.MAX_SCHEMA)));
         List<GenesisAccount> accounts = in.list(
                 in.u32("number of accounts", Genesis.MAX_ACCOUNTS),
-                one -> new GenesisAccount(new AccountId(one.hash("account")), AccountCodec.read(one)));
+                reader -> new GenesisAccount(new AccountId(reader.hash("account")), AccountCodec.read(reader)));
         Optional<Governance> governance =
                 version == GOVERNED ? Optional.of(GovernanceCodec.read(in)) : Optional.empty();
         return new Genesis(

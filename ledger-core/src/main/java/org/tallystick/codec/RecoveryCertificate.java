@@ -86,12 +86,12 @@ public record RecoveryCertificate(RecoveryStatement statement, List<TransactionS
         CanonicalReader in = CanonicalReader.of(encoded);
         in.version("recovery", VERSION);
         RecoveryStatement statement = RecoveryStatement.read(in);
-        List<TransactionSignature> signatures = in.list(in.u8("number of signatures"), one -> {
-            PublicKey key = one.publicKey("governor's key");
+        List<TransactionSignature> signatures = in.list(in.u8("number of signatures"), reader -> {
+            PublicKey key = reader.publicKey("governor's key");
             return new TransactionSignature(
-                    key, one.raw("signature", key.scheme().signatureSize()));
+                    key, reader.raw("signature", key.scheme().signatureSize()));
         });
         in.end("recovery");
-        return in.part("recovery", one -> new RecoveryCertificate(statement, signatures));
+        return in.part("recovery", reader -> new RecoveryCertificate(statement, signatures));
     }
 }

@@ -51,6 +51,6 @@ public record RecoveryStatement(long height, Hash block, long timestamp, LedgerC
         long height = in.u64("height");
         Hash block = in.hash("block");
         long timestamp = in.u64("timestamp");
-        return in.part("recovery", one -> new RecoveryStatement(height, block, timestamp, ConfigCodec.read(one)));
+        return in.part("recovery", reader -> new RecoveryStatement(height, block, timestamp, ConfigCodec.read(reader)));
     }
 }

@@ -192,8 +192,9 @@ final class KeyIndex {
         return state.get(stateKey(id))
                 .map(value -> parse(value, in -> {
                     int size = in.u8("number of keys");
-                    List<Bytes> keys = in.list(size, one -> one.bytes16("key", CallContext.MAX_KEY));
-                    return new Node(keys, in.list(in.remaining() / 4, one -> one.u32("child", Integer.MAX_VALUE)));
+                    List<Bytes> keys = in.list(size, reader -> reader.bytes16("key", CallContext.MAX_KEY));
+                    return new Node(
+                            keys, in.list(in.remaining() / 4, reader -> reader.u32("child", Integer.MAX_VALUE)));
                 }))
                 .orElseGet(() -> new Node(new ArrayList<>(), new ArrayList<>()));
     }

@@ -57,15 +57,15 @@ public final class PersonalCodec {
         this.type = type;
         this.components = List.of(type.getRecordComponents());
         RecordClasses classes = new RecordClasses();
-        for (RecordComponent one : components) {
-            if (one.getType() != Blob.class) {
-                FieldType field = classes.ofPersonal(one);
+        for (RecordComponent component : components) {
+            if (component.getType() != Blob.class) {
+                FieldType field = classes.ofPersonal(component);
                 values.put(
-                        one.getName(),
+                        component.getName(),
                         new JsonField(
                                 field,
-                                (ValueCodec<Object>) ValueCodec.of(field, classes, one.getName()),
-                                (ValueCodec<Object>) ValueCodec.of(field, Binding.GENERIC, one.getName())));
+                                (ValueCodec<Object>) ValueCodec.of(field, classes, component.getName()),
+                                (ValueCodec<Object>) ValueCodec.of(field, Binding.GENERIC, component.getName())));
             }
         }
     }
@@ -78,11 +78,11 @@ public final class PersonalCodec {
     /** The fields of a value, in order. */
     public List<Part> parts(Record value) throws MalformedException {
         List<Part> parts = new ArrayList<>();
-        for (RecordComponent one : components) {
-            JsonField field = values.get(one.getName());
-            Object given = Objects.requireNonNull(get(one, value), one.getName());
+        for (RecordComponent component : components) {
+            JsonField field = values.get(component.getName());
+            Object given = Objects.requireNonNull(get(component, value), component.getName());
             parts.add(new Part(
-                    one.getName(),
+                    component.getName(),
                     field == null,
                     field == null
                             ? (Blob) given
@@ -101,7 +101,7 @@ public final class PersonalCodec {
                 String name = components.get(i).getName();
                 JsonField field = values.get(name);
                 Part part = parts.stream()
-                        .filter(one -> one.name().equals(name) && one.isBlob() == (field == null))
+                        .filter(candidate -> candidate.name().equals(name) && candidate.isBlob() == (field == null))
                         .findFirst()
                         .orElseThrow(() -> new MalformedException(name));
                 arguments[i] = field == null

@@ -155,7 +155,9 @@ final class RecordClasses implements Binding {
             }
             return new FieldType.Choice(
                     type.getSimpleName(),
-                    Arrays.stream(constants).map(one -> ((Enum<?>) one).name()).toList());
+                    Arrays.stream(constants)
+                            .map(constant -> ((Enum<?>) constant).name())
+                            .toList());
         } else if (type.isSealed() && type.isInterface()) {
             List<RecordType> options = new ArrayList<>();
             for (Class<?> option : type.getPermittedSubclasses()) {

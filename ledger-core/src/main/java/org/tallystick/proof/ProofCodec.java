@@ -88,7 +88,8 @@ final class ProofCodec {
             throw new MalformedException(stepCount + " steps, at most " + Proof.MAX_STEPS);
         }
         List<EpochTransition> steps = in.list(
-                stepCount, one -> new EpochTransition(readHeader(one), readCertificate(one), ConfigCodec.read(one)));
+                stepCount,
+                reader -> new EpochTransition(readHeader(reader), readCertificate(reader), ConfigCodec.read(reader)));
         BlockHeader attested = readHeader(in);
         Bytes certificate = readCertificate(in);
         Optional<Ancestor> ancestor =
@@ -173,6 +174,6 @@ final class ProofCodec {
         if (count > Claim.MAX_PATH) {
             throw new MalformedException("a path has at most " + Claim.MAX_PATH + " hashes, not " + count);
         }
-        return in.list(count, one -> one.hash("hash of a path"));
+        return in.list(count, reader -> reader.hash("hash of a path"));
     }
 }

@@ -44,7 +44,7 @@ final class SchemaJson {
 
     private List<Object> operations(List<Operation> operations) {
         return operations.stream()
-                .<Object>map(one -> object("name", name(one.type()), "answer", type(one.answer())))
+                .<Object>map(operation -> object("name", name(operation.type()), "answer", type(operation.answer())))
                 .toList();
     }
 
@@ -139,17 +139,17 @@ final class SchemaJson {
 
         List<Operation> operations(JsonNode list) throws MalformedException {
             List<Operation> operations = new ArrayList<>();
-            for (JsonNode one : list.list(MAX)) {
+            for (JsonNode item : list.list(MAX)) {
                 operations.add(new Operation(
-                        record(member(one.members(), "name"), 0), type(member(one.members(), "answer"), 0)));
+                        record(member(item.members(), "name"), 0), type(member(item.members(), "answer"), 0)));
             }
             return operations;
         }
 
         List<Table> tables(JsonNode list) throws MalformedException {
             List<Table> tables = new ArrayList<>();
-            for (JsonNode one : list.list(MAX)) {
-                Map<String, JsonNode> in = one.members();
+            for (JsonNode item : list.list(MAX)) {
+                Map<String, JsonNode> in = item.members();
                 tables.add(new Table(
                         member(in, "name").text(),
                         type(member(in, "key"), 0),
@@ -177,11 +177,11 @@ final class SchemaJson {
                         "types are nested more than " + MAX_DEPTH + " deep, or used more than " + MAX_USES + " times");
             }
             List<RecordType.Field> fields = new ArrayList<>();
-            for (JsonNode one : member(types, name.text()).list(RecordType.MAX_FIELDS)) {
-                Map<String, JsonNode> in = one.members();
+            for (JsonNode item : member(types, name.text()).list(RecordType.MAX_FIELDS)) {
+                Map<String, JsonNode> in = item.members();
                 fields.add(new RecordType.Field(
                         member(in, "name").text(),
-                        type(one, depth + 1),
+                        type(item, depth + 1),
                         in.containsKey("published"),
                         in.containsKey("unit") ? Optional.of(in.get("unit").text()) : Optional.empty()));
             }

@@ -52,8 +52,8 @@ final class PendingConnections {
         Origin network = origins.computeIfAbsent(ByteBuffer.wrap(address, 0, Math.min(8, address.length)), Origin::new);
         networks.put(connection, network);
         network.load++;
-        connection.awaitTurn(one -> {
-            if (networks.containsKey(one) && waiting.add(one)) {
+        connection.awaitTurn(ready -> {
+            if (networks.containsKey(ready) && waiting.add(ready)) {
                 secureNext();
             }
         });

@@ -41,10 +41,10 @@ class TopologyTest extends TransportTestBase {
                             .timings(NettyTransportTest.FAST)
                             .bootstrap(all)));
         }
-        for (TestNode one : nodes) {
+        for (TestNode node : nodes) {
             for (TestNode other : nodes) {
-                if (!one.equals(other)) {
-                    awaitConnected(one, other);
+                if (!node.equals(other)) {
+                    awaitConnected(node, other);
                 }
             }
         }

@@ -82,7 +82,8 @@ final class TransferNodes implements AutoCloseable {
                 .contract(new Grants().ref())
                 .contract(AttachmentsContract.ID, 1)
                 .governance(new Governance(List.of(new Governor("first", payees.get(0), key(0).publicKey())), 1, 1));
-        identities.forEach(one -> genesis.validator(one.validator(one.nodeId().shortHex())));
+        identities.forEach(identity ->
+                genesis.validator(identity.validator(identity.nodeId().shortHex())));
         List<InetSocketAddress> peers = new ArrayList<>();
         for (Identity identity : identities) {
             LedgerBuilder node = Ledger.builder()

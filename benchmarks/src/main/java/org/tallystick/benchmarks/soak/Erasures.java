@@ -178,9 +178,9 @@ final class Erasures implements Callable<Integer> {
 
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
-            for (Path one : all.filter(file -> Files.isDirectory(file) || Files.isRegularFile(file))
+            for (Path source : all.filter(file -> Files.isDirectory(file) || Files.isRegularFile(file))
                     .toList()) {
-                Files.copy(one, to.resolve(from.relativize(one)));
+                Files.copy(source, to.resolve(from.relativize(source)));
             }
         }
     }

@@ -61,7 +61,8 @@ class DeployFilesIT {
         ((ConfigMap) strictly(documents[0]))
                 .getData()
                 .keySet()
-                .forEach(name -> assertThat(Setting.values()).anyMatch(one -> name.equals("TALLYSTICK_" + one)));
+                .forEach(
+                        name -> assertThat(Setting.values()).anyMatch(setting -> name.equals("TALLYSTICK_" + setting)));
     }
 
     @Test
@@ -156,13 +157,13 @@ class DeployFilesIT {
                         .map(MatchResult::group)
                         .toList());
         List<?> series = real.stream()
-                .map(one -> Map.of(
+                .map(figure -> Map.of(
                         "values",
                         "0+1x9",
                         "series",
-                        one.family()
-                                + one.suffix()
-                                + one.labels().entrySet().stream()
+                        figure.family()
+                                + figure.suffix()
+                                + figure.labels().entrySet().stream()
                                         .map(label -> "," + label.getKey() + "='" + label.getValue() + "'")
                                         .collect(Collectors.joining("", "{instance='$node'", "}"))))
                 .toList();

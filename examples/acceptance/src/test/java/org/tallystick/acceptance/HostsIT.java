@@ -91,7 +91,7 @@ class HostsIT {
         return Pattern.compile(pattern)
                 .matcher(Files.readString(project.resolve("log")))
                 .results()
-                .reduce((one, later) -> later)
+                .reduce((earlier, later) -> later)
                 .map(last -> last.group(last.groupCount()))
                 .orElseThrow();
     }

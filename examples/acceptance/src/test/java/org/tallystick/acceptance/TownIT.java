@@ -70,8 +70,10 @@ class TownIT extends InBrowser {
             throw new AssertionError(
                     errors + "\n"
                             + browser.contexts().stream()
-                                    .map(one ->
-                                            one.pages().get(0).innerText("main").replace('\n', ' ') + "\n")
+                                    .map(context -> context.pages()
+                                                    .get(0)
+                                                    .innerText("main")
+                                                    .replace('\n', ' ') + "\n")
                                     .toList(),
                     e);
         } finally {

@@ -207,8 +207,8 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         Set<ContractId> seen = new HashSet<>();
         contracts.stream()
                 .sorted(Comparator.comparingInt(Contract::version))
-                .filter(one -> seen.add(one.id()))
-                .forEach(one -> genesis.contract(one.ref()));
+                .filter(contract -> seen.add(contract.id()))
+                .forEach(contract -> genesis.contract(contract.ref()));
         return genesis;
     }
 

@@ -101,8 +101,8 @@ class KeptLedgersTest {
     void itOpensGoesOnAndIsExecutedToTheSameState(File kept, @TempDir Path directory) throws Exception {
         try (var zip = FileSystems.newFileSystem(kept.toPath());
                 Stream<Path> all = Files.walk(zip.getPath("/"))) {
-            for (Path one : all.skip(1).toList()) {
-                Files.copy(one, directory.resolve(one.toString().substring(1)));
+            for (Path entry : all.skip(1).toList()) {
+                Files.copy(entry, directory.resolve(entry.toString().substring(1)));
             }
         }
         Genesis genesis = GenesisFile.load(directory.resolve("genesis.json"));

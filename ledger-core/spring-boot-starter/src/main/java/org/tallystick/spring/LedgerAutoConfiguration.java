@@ -47,8 +47,9 @@ public final class LedgerAutoConfiguration {
 
     @Bean
     NodeSettings ledgerSettings(Environment environment) {
-        List<Setting> all =
-                Stream.of(Setting.values()).filter(one -> !one.isOfProgram()).toList();
+        List<Setting> all = Stream.of(Setting.values())
+                .filter(setting -> !setting.isOfProgram())
+                .toList();
         requireKnown(
                 environment,
                 Stream.concat(all.stream().map(Setting::key), Stream.of("enabled"))
@@ -56,9 +57,9 @@ public final class LedgerAutoConfiguration {
                         .toList());
         Map<Setting, String> given = new EnumMap<>(Setting.class);
         Binder binder = Binder.get(environment);
-        for (Setting one : all) {
-            binder.bind(PREFIX + one.key(), Bindable.listOf(String.class))
-                    .ifBound(items -> given.put(one, String.join(",", items)));
+        for (Setting setting : all) {
+            binder.bind(PREFIX + setting.key(), Bindable.listOf(String.class))
+                    .ifBound(items -> given.put(setting, String.join(",", items)));
         }
         return new NodeSettings(PREFIX, given);
     }

@@ -62,11 +62,12 @@ final class LedgerMeters implements SmartLifecycle {
 
     private synchronized void publish(List<Metrics.Series> all) {
         figures = all.stream()
-                .collect(Collectors.toMap(one -> List.of(one.family(), one.suffix(), one.labels()), one -> one));
+                .collect(Collectors.toMap(
+                        figure -> List.of(figure.family(), figure.suffix(), figure.labels()), figure -> figure));
         List.copyOf(meters.keySet()).stream()
                 .filter(key -> !figures.containsKey(key))
                 .forEach(key -> registry.remove(meters.remove(key)));
-        figures.forEach((key, one) -> meters.computeIfAbsent(key, same -> register(key, one)));
+        figures.forEach((key, figure) -> meters.computeIfAbsent(key, same -> register(key, figure)));
     }
 
     /** Micrometer cannot take a histogram that was counted elsewhere, so its parts are gauges. */

@@ -180,23 +180,23 @@ class StarterTest {
                 "description",
                 "Whether to open a node.")));
         Stream.of(Setting.values())
-                .filter(one -> !one.isOfProgram())
-                .forEach(one -> all.add(JsonText.object(
+                .filter(setting -> !setting.isOfProgram())
+                .forEach(setting -> all.add(JsonText.object(
                         "name",
-                        "tallystick." + one.key(),
+                        "tallystick." + setting.key(),
                         "type",
-                        one.key()
+                        setting.key()
                                         .matches(
                                                 "peers|recoveries|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)")
                                 ? "java.util.List<java.lang.String>"
                                 : "java.lang."
-                                        + (one.preset().matches("true|false")
+                                        + (setting.preset().matches("true|false")
                                                 ? "Boolean"
-                                                : one.preset().matches("[0-9]+") ? "Long" : "String"),
+                                                : setting.preset().matches("[0-9]+") ? "Long" : "String"),
                         "defaultValue",
-                        one.preset().isEmpty() ? null : one.preset(),
+                        setting.preset().isEmpty() ? null : setting.preset(),
                         "description",
-                        one.meaning() + ".")));
+                        setting.meaning() + ".")));
         Path derived = Files.writeString(
                 Path.of("target/spring-configuration-metadata.json"), JsonText.print(Map.of("properties", all)));
         assertThat(Path.of("src/main/resources/META-INF").resolve(derived.getFileName()))

@@ -45,11 +45,11 @@ public record Snapshot(
                     below.size() + " headers below block " + header.height() + ", not as many as there are");
         }
         Hash parent = header.parent();
-        for (BlockHeader one : below) {
-            if (!HeaderCodec.hash(one).equals(parent)) {
+        for (BlockHeader ancestor : below) {
+            if (!HeaderCodec.hash(ancestor).equals(parent)) {
                 throw new IllegalArgumentException("the headers below block " + header.height() + " are not its own");
             }
-            parent = one.parent();
+            parent = ancestor.parent();
         }
         if (history.size() != header.height() || !history.root().equals(header.historyRoot())) {
             throw new IllegalArgumentException("another history than that below block " + header.height());
@@ -87,16 +87,16 @@ public record Snapshot(
                         MerkleFrontier.decode(in.bytes16("history", 0xFFFF)),
                         in.list(
                                 in.u16("number of headers"),
-                                one -> HeaderCodec.decode(one.bytes16("header", MAX_HEADER))),
+                                reader -> HeaderCodec.decode(reader.bytes16("header", MAX_HEADER))),
                         in.list(
                                 in.u32("number of steps", Proof.MAX_STEPS),
-                                one -> new EpochTransition(
-                                        HeaderCodec.decode(one.bytes16("header", MAX_HEADER)),
-                                        one.bytes32("certificate", MAX_CERTIFICATE),
-                                        ConfigCodec.read(one))));
+                                reader -> new EpochTransition(
+                                        HeaderCodec.decode(reader.bytes16("header", MAX_HEADER)),
+                                        reader.bytes32("certificate", MAX_CERTIFICATE),
+                                        ConfigCodec.read(reader))));
                 List<TriePrefix> places = in.list(
                         in.u32("number of places", Integer.MAX_VALUE),
-                        one -> new TriePrefix(one.hash("prefix"), one.u16("depth")));
+                        reader -> new TriePrefix(reader.hash("prefix"), reader.u16("depth")));
                 return new Plan(snapshot, places);
             });
         }

@@ -19,7 +19,7 @@ import org.tallystick.spi.storage.WriteBatch;
  */
 final class StateChanges {
     private static final Comparator<Change> BY_KEY =
-            (one, other) -> one.key().hash().compareTo(other.key().hash());
+            (change, other) -> change.key().hash().compareTo(other.key().hash());
 
     private final List<Change> ascending = new ArrayList<>();
 

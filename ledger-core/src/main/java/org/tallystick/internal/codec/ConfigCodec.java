@@ -77,10 +77,10 @@ public final class ConfigCodec {
     public static Validator readValidator(CanonicalReader in) throws MalformedException {
         return in.part(
                 "validator",
-                one -> new Validator(
-                        one.text("validator's name", MAX_NAME),
-                        one.publicKey("validator's key"),
-                        new NodeId(one.publicKey("validator's node"))));
+                reader -> new Validator(
+                        reader.text("validator's name", MAX_NAME),
+                        reader.publicKey("validator's key"),
+                        new NodeId(reader.publicKey("validator's node"))));
     }
 
     /** Writes parameters into something larger. */
@@ -106,7 +106,8 @@ public final class ConfigCodec {
         if (count > ValidatorSet.MAX_SIZE) {
             throw new MalformedException(count + " validators; at most " + ValidatorSet.MAX_SIZE);
         }
-        return in.part("validator set", one -> new ValidatorSet(epoch, one.list(count, ConfigCodec::readValidator)));
+        return in.part(
+                "validator set", reader -> new ValidatorSet(epoch, reader.list(count, ConfigCodec::readValidator)));
     }
 
     /** Reads parameters from something larger. */
@@ -114,18 +115,18 @@ public final class ConfigCodec {
         requireVersion(in.u8("version of the parameters"), "parameters");
         return in.part(
                 "parameters",
-                one -> new Parameters(
-                        one.u32("protocol", Integer.MAX_VALUE),
-                        one.u32("max_block_bytes", Integer.MAX_VALUE),
-                        one.u32("max_block_transactions", Integer.MAX_VALUE),
-                        one.u32("max_transaction_bytes", Integer.MAX_VALUE),
-                        one.u64("max_transaction_lifetime_ms"),
-                        one.u64("max_resource_limit"),
-                        one.u32("max_lanes", Integer.MAX_VALUE),
-                        one.u32("view_timeout_ms", Integer.MAX_VALUE),
-                        one.u32("max_view_timeout_ms", Integer.MAX_VALUE),
-                        one.u32("heartbeat_ms", Integer.MAX_VALUE),
-                        one.bytes16("engine_settings", Parameters.MAX_ENGINE_SETTINGS)));
+                reader -> new Parameters(
+                        reader.u32("protocol", Integer.MAX_VALUE),
+                        reader.u32("max_block_bytes", Integer.MAX_VALUE),
+                        reader.u32("max_block_transactions", Integer.MAX_VALUE),
+                        reader.u32("max_transaction_bytes", Integer.MAX_VALUE),
+                        reader.u64("max_transaction_lifetime_ms"),
+                        reader.u64("max_resource_limit"),
+                        reader.u32("max_lanes", Integer.MAX_VALUE),
+                        reader.u32("view_timeout_ms", Integer.MAX_VALUE),
+                        reader.u32("max_view_timeout_ms", Integer.MAX_VALUE),
+                        reader.u32("heartbeat_ms", Integer.MAX_VALUE),
+                        reader.bytes16("engine_settings", Parameters.MAX_ENGINE_SETTINGS)));
     }
 
     private static void requireVersion(int version, String what) throws MalformedException {

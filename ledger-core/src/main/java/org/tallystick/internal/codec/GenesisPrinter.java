@@ -23,7 +23,8 @@ final class GenesisPrinter {
         all.put(
                 "validators",
                 genesis.validators().validators().stream()
-                        .map(one -> object("name", one.name(), "key", one.key(), "node", one.node()))
+                        .map(validator ->
+                                object("name", validator.name(), "key", validator.key(), "node", validator.node()))
                         .toList());
         all.put("open_network", genesis.openNetwork());
         all.put("nodes", genesis.nodes());
@@ -34,11 +35,11 @@ final class GenesisPrinter {
         all.put(
                 "accounts",
                 genesis.accounts().stream()
-                        .map(one -> object(
-                                "id", one.id(),
-                                "keys", one.record().keys(),
-                                "threshold", one.record().threshold(),
-                                "delegates", one.record().delegates()))
+                        .map(account -> object(
+                                "id", account.id(),
+                                "keys", account.record().keys(),
+                                "threshold", account.record().threshold(),
+                                "delegates", account.record().delegates()))
                         .toList());
         genesis.governance().ifPresent(governance -> all.put("governance", governance(governance)));
         String text = JsonText.print(all);
@@ -52,7 +53,8 @@ final class GenesisPrinter {
 
     private static Object governance(Governance governance) {
         List<Map<String, Object>> governors = governance.governors().stream()
-                .map(one -> object("name", one.name(), "account", one.account(), "recovery_key", one.recoveryKey()))
+                .map(governor -> object(
+                        "name", governor.name(), "account", governor.account(), "recovery_key", governor.recoveryKey()))
                 .toList();
         return object(
                 "governors",

@@ -29,10 +29,10 @@ public final class GovernanceCodec {
         return in.part("governors", all -> {
             List<Governor> governors = all.list(
                     count,
-                    one -> new Governor(
-                            one.text("governor's name", MAX_NAME),
-                            new AccountId(one.hash("governor's account")),
-                            one.publicKey("governor's recovery key")));
+                    reader -> new Governor(
+                            reader.text("governor's name", MAX_NAME),
+                            new AccountId(reader.hash("governor's account")),
+                            reader.publicKey("governor's recovery key")));
             return new Governance(governors, all.u8("threshold"), all.u8("recovery threshold"), all.u64("delay"));
         });
     }

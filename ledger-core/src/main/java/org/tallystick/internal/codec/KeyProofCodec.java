@@ -51,6 +51,6 @@ public final class KeyProofCodec {
             throw new MalformedException(
                     "a key proof has at most " + KeyProof.MAX_SIBLINGS + " siblings, not " + count);
         }
-        return new KeyProof(end, in.list(count, one -> one.hash("sibling")));
+        return new KeyProof(end, in.list(count, reader -> reader.hash("sibling")));
     }
 }

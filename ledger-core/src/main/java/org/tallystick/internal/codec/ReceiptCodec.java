@@ -55,7 +55,8 @@ public final class ReceiptCodec {
                 encoded,
                 "receipts",
                 in -> in.list(
-                        in.u32("number of receipts", MAX_RECEIPTS), one -> decode(one.bytes32("receipt", MAX_BYTES)))));
+                        in.u32("number of receipts", MAX_RECEIPTS),
+                        reader -> decode(reader.bytes32("receipt", MAX_BYTES)))));
     }
 
     /** The RFC 6962 leaf hash of a receipt: SHA-256 of a zero byte and the encoding. */
@@ -87,13 +88,13 @@ public final class ReceiptCodec {
         in.version("receipt", VERSION);
         return in.part(
                 "receipt",
-                one -> new Receipt(
-                        one.hash("transaction id"),
-                        one.u64("height"),
-                        one.u32("index", Integer.MAX_VALUE),
-                        readOutcome(one),
-                        one.u64("resources used"),
-                        readEvents(one)));
+                reader -> new Receipt(
+                        reader.hash("transaction id"),
+                        reader.u64("height"),
+                        reader.u32("index", Integer.MAX_VALUE),
+                        readOutcome(reader),
+                        reader.u64("resources used"),
+                        readEvents(reader)));
     }
 
     private static Outcome readOutcome(CanonicalReader in) throws MalformedException {
@@ -113,10 +114,10 @@ public final class ReceiptCodec {
     private static List<ContractEvent> readEvents(CanonicalReader in) throws MalformedException {
         return in.list(
                 in.u8("number of events"),
-                one -> new ContractEvent(
-                        new ContractId(one.text("contract of an event", MAX_NAME)),
-                        one.text("name of an event", MAX_NAME),
-                        one.bytes16("data of an event", ContractEvent.MAX_DATA)));
+                reader -> new ContractEvent(
+                        new ContractId(reader.text("contract of an event", MAX_NAME)),
+                        reader.text("name of an event", MAX_NAME),
+                        reader.bytes16("data of an event", ContractEvent.MAX_DATA)));
     }
 
     private static int tag(Outcome.Cause cause) {

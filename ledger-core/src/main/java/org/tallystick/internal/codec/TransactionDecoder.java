@@ -117,12 +117,12 @@ public final class TransactionDecoder {
 
     private List<Hash> readAttachments() throws MalformedException {
         int count = in.u8("number of attachments");
-        return count == 0 ? List.of() : in.list(count, one -> one.hash("attachment"));
+        return count == 0 ? List.of() : in.list(count, reader -> reader.hash("attachment"));
     }
 
     private List<TransactionSignature> readWitnesses() throws MalformedException {
         int count = in.u8("number of signatures");
-        return count == 1 ? List.of(readWitness()) : in.list(count, one -> readWitness()); // nearly all have one
+        return count == 1 ? List.of(readWitness()) : in.list(count, reader -> readWitness()); // nearly all have one
     }
 
     private TransactionSignature readWitness() throws MalformedException {

@@ -133,7 +133,7 @@ final class CompactWire {
         CanonicalReader in = open(payload);
         long number = in.u64("number of the message");
         int count = in.u32("number of transactions", Math.min(MAX_TRANSACTIONS, payload.length / 4));
-        List<Bytes> transactions = in.list(count, one -> one.bytes32("transaction", MAX_SIZE));
+        List<Bytes> transactions = in.list(count, reader -> reader.bytes32("transaction", MAX_SIZE));
         in.end("transactions");
         return new Fill(number, transactions);
     }

@@ -70,8 +70,9 @@ public final class CarriedContracts {
         this.byRecord = ContractSet.byRecord(all);
         this.last = select(first);
         List<String> missing = last.missing().stream()
-                .filter(one -> !releases || versions(one.name()).noneMatch(later -> later.version() > one.version()))
-                .map(one -> one.name() + " version " + one.version())
+                .filter(inForce ->
+                        !releases || versions(inForce.name()).noneMatch(later -> later.version() > inForce.version()))
+                .map(inForce -> inForce.name() + " version " + inForce.version())
                 .toList();
         if (!missing.isEmpty()) {
             throw new IllegalArgumentException("this ledger runs contracts that this application does not have: "
@@ -135,8 +136,9 @@ public final class CarriedContracts {
     private Selection select(Versions versions) {
         List<Contract<?>> found = new ArrayList<>();
         List<InForce> missing = new ArrayList<>();
-        for (InForce one : versions.inForce()) {
-            find(one.name(), one.version(), one.fingerprint()).ifPresentOrElse(found::add, () -> missing.add(one));
+        for (InForce inForce : versions.inForce()) {
+            find(inForce.name(), inForce.version(), inForce.fingerprint())
+                    .ifPresentOrElse(found::add, () -> missing.add(inForce));
         }
         return new Selection(versions, ContractSet.of(found, verifier), missing);
     }
@@ -161,7 +163,7 @@ public final class CarriedContracts {
         }
         return after(block).missing().stream()
                 .findFirst()
-                .map(one -> missing(one.name(), one.version(), one.since(), now));
+                .map(inForce -> missing(inForce.name(), inForce.version(), inForce.since(), now));
     }
 
     /** Describes a version that this node lacks. */
@@ -185,9 +187,9 @@ public final class CarriedContracts {
             return selection.contracts();
         }
         List<Contract<?>> readers = new ArrayList<>(selection.contracts().byId().values());
-        for (InForce one : selection.missing()) {
-            versions(one.name())
-                    .filter(old -> old.version() < one.version() && one.since() > block.height())
+        for (InForce inForce : selection.missing()) {
+            versions(inForce.name())
+                    .filter(old -> old.version() < inForce.version() && inForce.since() > block.height())
                     .reduce((older, newer) -> newer)
                     .ifPresent(readers::add);
         }
@@ -214,9 +216,9 @@ public final class CarriedContracts {
         return reading(block).byId().values().stream()
                 .filter(contract -> contract.asRecords().isPresent())
                 .map(now -> versions(now.id().name())
-                        .filter(one -> one.version() <= now.version())
-                        .flatMap(one -> one.asRecords().stream())
-                        .map(one -> one.codec().schema())
+                        .filter(version -> version.version() <= now.version())
+                        .flatMap(version -> version.asRecords().stream())
+                        .map(version -> version.codec().schema())
                         .reduce((older, newer) -> newer.withReceiptsOf(older))
                         .orElseThrow())
                 .toList();

@@ -156,9 +156,9 @@ final class ContractCallContext implements SystemContext {
     @Override
     public boolean hasCall(String name, String call) {
         return contracts.byId().values().stream()
-                .filter(one -> one.id().name().equals(name))
-                .anyMatch(one -> call.isEmpty()
-                        || one.asRecords().stream()
+                .filter(candidate -> candidate.id().name().equals(name))
+                .anyMatch(candidate -> call.isEmpty()
+                        || candidate.asRecords().stream()
                                 .flatMap(records -> records.codec().schema().calls().stream())
                                 .anyMatch(known -> known.type().name().equals(call)));
     }

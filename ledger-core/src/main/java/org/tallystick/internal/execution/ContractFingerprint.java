@@ -59,7 +59,8 @@ public final class ContractFingerprint {
     /** @throws IllegalArgumentException when a class file or a field cannot be read */
     public static Hash of(Contract<?> contract) {
         String records = contract.asRecords()
-                .map(one -> one.codec().schema().withoutLabels().toJson())
+                .map(recordContract ->
+                        recordContract.codec().schema().withoutLabels().toJson())
                 .orElse("");
         return Sha256.hash(Bytes.utf8(
                 String.join("\n", contract.id().name(), "" + contract.version(), CODE.get(contract.getClass()), records)

@@ -42,14 +42,14 @@ public record ContractSet(
     static Map<Class<?>, RecordContract> byRecord(List<? extends Contract<?>> contracts) {
         Map<Class<?>, RecordContract> byRecord = new HashMap<>();
         for (Contract<?> contract : contracts) {
-            contract.asRecords().ifPresent(one -> {
-                for (Class<?> type : one.codec().types()) {
-                    RecordContract other = byRecord.put(type, one);
+            contract.asRecords().ifPresent(recordContract -> {
+                for (Class<?> type : recordContract.codec().types()) {
+                    RecordContract other = byRecord.put(type, recordContract);
                     if (other != null
-                            && !other.id().equals(one.id())
+                            && !other.id().equals(recordContract.id())
                             && !Reason.class.isAssignableFrom(type)
                             && !Statement.class.isAssignableFrom(type)) {
-                        throw new IllegalArgumentException("contracts " + other.id() + " and " + one.id()
+                        throw new IllegalArgumentException("contracts " + other.id() + " and " + recordContract.id()
                                 + " both have the record " + type.getName() + "; each needs one of its own");
                     }
                 }

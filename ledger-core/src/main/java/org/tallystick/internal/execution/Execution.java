@@ -274,7 +274,8 @@ public final class Execution {
     /** In the order of the hashed keys, in which the tree and the store take them; so that they are sorted once. */
     private static Map<HashedKey, Optional<Bytes>> ascending(Map<HashedKey, Optional<Bytes>> changes) {
         List<Map.Entry<HashedKey, Optional<Bytes>>> sorted = new ArrayList<>(changes.entrySet());
-        sorted.sort((one, other) -> one.getKey().hash().compareTo(other.getKey().hash()));
+        sorted.sort((change, other) ->
+                change.getKey().hash().compareTo(other.getKey().hash()));
         Map<HashedKey, Optional<Bytes>> ascending = new LinkedHashMap<>(2 * sorted.size());
         sorted.forEach(change -> ascending.put(change.getKey(), change.getValue()));
         return Collections.unmodifiableMap(ascending);
@@ -285,7 +286,7 @@ public final class Execution {
         List<StateTree.Change> ascending = new ArrayList<>(changes.size());
         MessageDigest digest = Sha256.digest();
         changes.forEach((key, value) -> ascending.add(new StateTree.Change(key.hash(), valueHash(value, digest))));
-        ascending.sort((one, other) -> one.key().compareTo(other.key()));
+        ascending.sort((change, other) -> change.key().compareTo(other.key()));
         return ascending;
     }
 

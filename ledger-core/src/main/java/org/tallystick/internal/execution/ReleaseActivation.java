@@ -65,8 +65,8 @@ final class ReleaseActivation {
         List<NodeId> admitted =
                 MembersState.directory(block.of(MembersContract.ID)).nodes(); // none without members
         long carriers = validators.validators().stream()
-                .filter(one -> progress.carriers().contains(one.key()))
-                .filter(one -> admitted.isEmpty() || admitted.contains(one.node()))
+                .filter(validator -> progress.carriers().contains(validator.key()))
+                .filter(validator -> admitted.isEmpty() || admitted.contains(validator.node()))
                 .count();
         return progress.hasSchema() && carriers >= validators.quorum();
     }

@@ -66,7 +66,7 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
         return contracts
                 .find(new ContractId(contract))
                 .flatMap(Contract::asRecords)
-                .map(one -> one.codec().schema());
+                .map(recordContract -> recordContract.codec().schema());
     }
 
     private ContractSchema requireSchema(String contract) throws MalformedException {

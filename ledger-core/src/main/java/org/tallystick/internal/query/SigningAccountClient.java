@@ -54,7 +54,7 @@ public record SigningAccountClient(
         return (attached.isEmpty()
                         ? send.get()
                         : CompletableFuture.allOf(attached.stream()
-                                        .map(one -> ledger.attachments().deposit(id, one.getKey()))
+                                        .map(attachment -> ledger.attachments().deposit(id, attachment.getKey()))
                                         .toArray(CompletableFuture<?>[]::new))
                                 .thenCompose(deposited -> send.get()))
                 .thenApply(result -> new CallResult<>(result, call, ledger.state()));

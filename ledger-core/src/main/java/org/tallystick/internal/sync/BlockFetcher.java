@@ -88,8 +88,8 @@ public final class BlockFetcher {
     }
 
     private Optional<NodeId> next(Set<NodeId> except) {
-        Set<NodeId> behind =
-                last.<Set<NodeId>>map(one -> peers.tailSet(one, false)).orElse(Set.of());
+        Set<NodeId> behind = last.<Set<NodeId>>map(lastAsked -> peers.tailSet(lastAsked, false))
+                .orElse(Set.of());
         return Stream.concat(behind.stream(), peers.stream())
                 .filter(peer -> !except.contains(peer))
                 .findFirst();

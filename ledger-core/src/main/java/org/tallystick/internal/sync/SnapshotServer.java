@@ -160,11 +160,11 @@ public final class SnapshotServer {
 
     /** The part of a snapshot at a place of the trie; on the thread. */
     PartMessage part(long id, Hash root, TriePrefix place) {
-        for (Kept one : kept) {
-            if (one.view.head().header().stateRoot().equals(root)) {
-                one.used = runtime.nanoTime();
+        for (Kept snapshot : kept) {
+            if (snapshot.view.head().header().stateRoot().equals(root)) {
+                snapshot.used = runtime.nanoTime();
                 try {
-                    return part(id, one.view, place);
+                    return part(id, snapshot.view, place);
                 } catch (StorageException e) {
                     if (e.kind() == StorageException.Kind.CLOSED) {
                         break;

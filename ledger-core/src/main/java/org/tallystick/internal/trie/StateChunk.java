@@ -78,6 +78,7 @@ public final class StateChunk {
                         "records",
                         in -> in.list(
                                 in.u32("number of records", Integer.MAX_VALUE),
-                                one -> one.bytes32("record", Integer.MAX_VALUE).toArray())));
+                                reader -> reader.bytes32("record", Integer.MAX_VALUE)
+                                        .toArray())));
     }
 }

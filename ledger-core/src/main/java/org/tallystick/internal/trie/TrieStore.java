@@ -48,11 +48,11 @@ final class TrieStore {
     static int read(StoreReader store, List<Wanted> wanted, TrieHasher hasher, TrieWork work) {
         List<Wanted> missing = new ArrayList<>();
         List<StoreReader.Range> ranges = new ArrayList<>();
-        for (Wanted one : wanted) {
-            if (one.entries == null) {
-                one.entries = new byte[one.bucket.count * BucketEntries.SIZE];
-                missing.add(one);
-                ranges.add(one.range);
+        for (Wanted read : wanted) {
+            if (read.entries == null) {
+                read.entries = new byte[read.bucket.count * BucketEntries.SIZE];
+                missing.add(read);
+                ranges.add(read.range);
             }
         }
         if (missing.isEmpty()) {
@@ -69,13 +69,13 @@ final class TrieStore {
             one.filled += BucketEntries.SIZE;
         });
         int leaves = 0;
-        for (Wanted one : missing) {
-            leaves += one.bucket.count;
-            if (one.filled != one.entries.length) {
-                throw corrupt("lacks values", one);
+        for (Wanted read : missing) {
+            leaves += read.bucket.count;
+            if (read.filled != read.entries.length) {
+                throw corrupt("lacks values", read);
             }
-            if (!hasher.subtree(one.entries, 0, one.bucket.count, one.depth).equals(one.hash)) {
-                throw corrupt("has values that do not give its hash", one);
+            if (!hasher.subtree(read.entries, 0, read.bucket.count, read.depth).equals(read.hash)) {
+                throw corrupt("has values that do not give its hash", read);
             }
         }
         work.add(hasher, missing.size(), leaves);

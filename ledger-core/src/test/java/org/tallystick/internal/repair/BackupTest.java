@@ -54,8 +54,8 @@ class BackupTest {
 
     private static Receipt last(List<CompletableFuture<SubmitResult>> all) throws Exception {
         Receipt last = null;
-        for (CompletableFuture<SubmitResult> one : all) {
-            last = one.get(20, TimeUnit.SECONDS).receiptOrThrow();
+        for (CompletableFuture<SubmitResult> future : all) {
+            last = future.get(20, TimeUnit.SECONDS).receiptOrThrow();
         }
         return last;
     }

@@ -341,7 +341,7 @@ class ChainSynchronizerTest {
         run(Duration.ofSeconds(1));
         assertThat(asked).hasSize(DownloadScheduler.MAX_REQUESTS);
         assertThat(asked).extracting(Asked::peer).doesNotHaveDuplicates();
-        assertThat(asked).extracting(one -> one.request().from()).containsExactly(1L, 257L, 513L, 769L);
+        assertThat(asked).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
     }
 
     @Test
@@ -367,8 +367,8 @@ class ChainSynchronizerTest {
         answer(asked.get(1), chainOf(asked.get(1).request().from(), 512));
         run(Duration.ofSeconds(9));
         assertThat(asked)
-                .anyMatch(one -> !one.peer().equals(first.peer())
-                        && one.request().from() == first.request().from());
+                .anyMatch(question -> !question.peer().equals(first.peer())
+                        && question.request().from() == first.request().from());
     }
 
     @Test
@@ -422,7 +422,7 @@ class ChainSynchronizerTest {
                 }
             }
         }
-        assertThat(asked).allMatch(one -> one.request().from() <= DownloadScheduler.WINDOW);
+        assertThat(asked).allMatch(question -> question.request().from() <= DownloadScheduler.WINDOW);
         assertThat(imported).isEmpty();
     }
 
@@ -451,7 +451,7 @@ class ChainSynchronizerTest {
     @Test
     void whatIsBeingImportedIsNotFetchedAgain() {
         fetchFourRanges();
-        assertThat(asked).extracting(one -> one.request().from()).containsExactly(1L, 257L, 513L, 769L);
+        assertThat(asked).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
     }
 
     @Test

@@ -85,7 +85,7 @@ class DownloadSchedulerTest {
                     DownloadScheduler.Gap wanted = gap.get();
                     assertThat(wanted.from()).isBetween(own + 1, own + DownloadScheduler.WINDOW);
                     assertThat(wanted.to()).isBetween(wanted.from(), target);
-                    assertThat(open).noneMatch(one -> one.from() <= wanted.to() && wanted.from() <= one.to());
+                    assertThat(open).noneMatch(range -> range.from() <= wanted.to() && wanted.from() <= range.to());
                     DownloadScheduler.Open request =
                             new DownloadScheduler.Open(++id, peer((int) (id % 50)), wanted.from(), wanted.to());
                     plan.asked(request);

@@ -17,8 +17,8 @@ class FieldLimitTest {
     private static byte[] repeated(int times, int... part) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (int i = 0; i < times; i++) {
-            for (int one : part) {
-                out.write(one);
+            for (int octet : part) {
+                out.write(octet);
             }
         }
         return out.toByteArray();

@@ -121,8 +121,8 @@ class SnapshotTest {
                 AccountId to = AccountCodec.idOf(MockSigner.numbered(100 + i).publicKey());
                 all.add(account.call(TokenContract.ID, TokenCalls.transfer(asset, to, 1 + i)));
             }
-            for (var one : all) {
-                one.get(20, TimeUnit.SECONDS);
+            for (var future : all) {
+                future.get(20, TimeUnit.SECONDS);
             }
         }
         sourceStore = open(GROWN);

@@ -35,7 +35,7 @@ class PartialSubtreeTest {
                 records.add(StateRecords.record(key, Bytes.utf8("value " + i)));
             }
         }
-        records.sort((one, other) -> hash(one).compareTo(hash(other)));
+        records.sort((left, other) -> hash(left).compareTo(hash(other)));
         return records;
     }
 

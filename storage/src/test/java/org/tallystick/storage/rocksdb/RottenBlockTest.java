@@ -66,7 +66,7 @@ class RottenBlockTest {
         String part = new String(Arrays.copyOfRange(wanted, 100, 140), StandardCharsets.ISO_8859_1);
         try (Stream<Path> files = Files.list(directory.resolve("db"))) {
             for (Path file :
-                    files.filter(one -> one.toString().endsWith(".sst")).toList()) {
+                    files.filter(path -> path.toString().endsWith(".sst")).toList()) {
                 byte[] bytes = Files.readAllBytes(file);
                 int found = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(part);
                 if (found >= 0) {

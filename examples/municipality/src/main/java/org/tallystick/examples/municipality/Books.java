@@ -117,8 +117,9 @@ final class Books implements BlockListener {
         Granted grant = grants.get(owner).get(0);
         long spent = salesOf(owner)
                 .map(Sale::payment)
-                .filter(one -> one.booking() != Booking.CANCELLED)
-                .mapToLong(one -> one.purchase().amount().minus(one.refunded()).units())
+                .filter(payment -> payment.booking() != Booking.CANCELLED)
+                .mapToLong(payment ->
+                        payment.purchase().amount().minus(payment.refunded()).units())
                 .sum();
         return grant.active() && spent < grant.granted().units();
     }

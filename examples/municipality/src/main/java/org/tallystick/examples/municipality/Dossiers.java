@@ -106,11 +106,11 @@ final class Dossiers {
                     .order()
                     .commitments());
             versions.replaceAll((id, all) -> all.stream()
-                    .filter(one -> !erased.contains(one.commitment()))
+                    .filter(version -> !erased.contains(version.commitment()))
                     .toList());
             versions.values().removeIf(List::isEmpty);
             letters.values().retainAll(versions.keySet());
-            relatives.values().removeIf(one -> !versions.containsKey(one.family()));
+            relatives.values().removeIf(relative -> !versions.containsKey(relative.family()));
         }
     }
 
@@ -161,7 +161,7 @@ final class Dossiers {
         return all.isEmpty() || !kind.isInstance(all.get(0).matter())
                 ? Optional.empty()
                 : Optional.of(all.get(0))
-                        .map(one -> new Sheet<>(id, one.commitment(), one.at(), kind.cast(one.matter())));
+                        .map(newest -> new Sheet<>(id, newest.commitment(), newest.at(), kind.cast(newest.matter())));
     }
 
     <M> Sheet<M> get(Hash id, Class<M> kind) {
@@ -178,13 +178,13 @@ final class Dossiers {
 
     List<Sheet<Question>> questionsOf(Hash from) {
         return all(Question.class)
-                .filter(one -> one.matter().from().equals(from))
+                .filter(question -> question.matter().from().equals(from))
                 .toList();
     }
 
     List<Sheet<CostClaim>> claimsOf(Hash family) {
         return all(CostClaim.class)
-                .filter(one -> one.matter().family().equals(family))
+                .filter(claim -> claim.matter().family().equals(family))
                 .toList();
     }
 

@@ -190,8 +190,8 @@ record FamilyEndpoints(TownService town) {
         Right right = town.right(owner);
         List<Spending> spent = town.books
                 .salesOf(owner)
-                .filter(one -> one.payment().booking() != Booking.CANCELLED
-                        && one.payment().booking() != Booking.CLAIMED)
+                .filter(sale -> sale.payment().booking() != Booking.CANCELLED
+                        && sale.payment().booking() != Booking.CLAIMED)
                 .limit(50)
                 .map(this::spending)
                 .toList();
@@ -209,7 +209,7 @@ record FamilyEndpoints(TownService town) {
         Payment payment = sale.payment();
         String shop = town.dossiers
                 .find(payment.purchase().shop().hash(), Business.class)
-                .map(one -> one.matter().name())
+                .map(business -> business.matter().name())
                 .orElse("");
         return new Spending(
                 sale.id().card(),
@@ -225,9 +225,9 @@ record FamilyEndpoints(TownService town) {
     List<Letter> letters(String after) {
         return town.dossiers
                 .all(Family.class)
-                .filter(one -> one.matter().number().compareTo(after) > 0
-                        && !household(one).activated())
-                .sorted(Comparator.comparing(one -> one.matter().number()))
+                .filter(family -> family.matter().number().compareTo(after) > 0
+                        && !household(family).activated())
+                .sorted(Comparator.comparing(family -> family.matter().number()))
                 .limit(100)
                 .map(this::letter)
                 .toList();
@@ -283,7 +283,7 @@ record FamilyEndpoints(TownService town) {
                         town.dossiers.claimsOf(id).stream(), town.dossiers.questionsOf(id).stream())
                 .map(Sheet::id);
         List<Hash> all = Stream.concat(related, Stream.of(id))
-                .flatMap(one -> town.dossiers.history(one).stream())
+                .flatMap(dossier -> town.dossiers.history(dossier).stream())
                 .map(Sheet::commitment)
                 .toList();
         for (int from = 0; from < all.size(); from += AttachmentRecords.MAX_BATCH) {

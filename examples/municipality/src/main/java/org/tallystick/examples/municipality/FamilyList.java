@@ -93,11 +93,11 @@ final class FamilyList {
         require(!columns.isEmpty(), "BadList");
         families.keySet().removeAll(contradictory);
         families.values().stream()
-                .filter(one -> one.childCount().matches("\\d{1,2}")
-                        && Integer.parseInt(one.childCount())
-                                > one.family().children().size())
-                .forEach(one -> remarks.add(
-                        new Remark(one.line(), "FewerChildren", one.family().name())));
+                .filter(family -> family.childCount().matches("\\d{1,2}")
+                        && Integer.parseInt(family.childCount())
+                                > family.family().children().size())
+                .forEach(family -> remarks.add(new Remark(
+                        family.line(), "FewerChildren", family.family().name())));
     }
 
     /** UTF-16 by its mark; else each line as UTF-8 or Windows-1252, since lists get pasted together. */

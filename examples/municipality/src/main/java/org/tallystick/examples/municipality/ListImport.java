@@ -119,7 +119,12 @@ final class ListImport {
         require(work.forecast().fitsBudget(), "SoldOut");
         Collections.shuffle(work.dossiers, new SecureRandom());
         Collections.shuffle(work.issues, new SecureRandom());
-        inSteps(work.dossiers.stream().map(one -> new FileDossier(one, token)).toList(), 0, 80);
+        inSteps(
+                work.dossiers.stream()
+                        .map(dossier -> new FileDossier(dossier, token))
+                        .toList(),
+                0,
+                80);
         inSteps(work.issues, 80, 100);
     }
 
@@ -171,36 +176,40 @@ final class ListImport {
             Map<String, Child> children = new LinkedHashMap<>();
             for (Child child : old == null ? List.<Child>of() : old.matter().children()) {
                 children.put(child.bsn(), child);
-                if (listed.children().stream().noneMatch(one -> one.bsn().equals(child.bsn()))) {
+                if (listed.children().stream()
+                        .noneMatch(listedChild -> listedChild.bsn().equals(child.bsn()))) {
                     remark.accept("MissingChild", child.name());
                 }
             }
             int before = issues.size();
-            for (Child one : listed.children()) {
+            for (Child listedChild : listed.children()) {
                 Child child = new Child(
-                        one.bsn(),
-                        one.name(),
-                        one.born(),
-                        children.getOrDefault(one.bsn(), one).salt());
-                if (!familyOfChild.getOrDefault(one.bsn(), listed.number()).equals(listed.number())) {
-                    remark.accept("OtherFamily", one.name());
-                } else if (!children.containsKey(one.bsn())
+                        listedChild.bsn(),
+                        listedChild.name(),
+                        listedChild.born(),
+                        children.getOrDefault(listedChild.bsn(), listedChild).salt());
+                if (!familyOfChild
+                        .getOrDefault(listedChild.bsn(), listed.number())
+                        .equals(listed.number())) {
+                    remark.accept("OtherFamily", listedChild.name());
+                } else if (!children.containsKey(listedChild.bsn())
                         && children.values().stream()
-                                .anyMatch(other -> other.born().equals(one.born())
-                                        && other.name().equalsIgnoreCase(one.name()))) {
-                    remark.accept("OtherBsn", one.name());
+                                .anyMatch(other -> other.born().equals(listedChild.born())
+                                        && other.name().equalsIgnoreCase(listedChild.name()))) {
+                    remark.accept("OtherBsn", listedChild.name());
                 } else {
                     children.put(child.bsn(), child);
                     if (!grant(child, listed.income())) {
                         boolean ofAge = unitsFor(town.offer(scheme), LocalDate.parse(child.born()), 0, firstDay()) > 0;
-                        remark.accept(ofAge ? "OutsideIncome" : "OutsideAge", one.name());
+                        remark.accept(ofAge ? "OutsideIncome" : "OutsideAge", listedChild.name());
                     }
                 }
             }
             Family base = old == null ? listed : old.matter();
             boolean replaced = !base.iban().equals(listed.iban())
                     && town.dossiers.history(old.id()).stream()
-                            .anyMatch(one -> ((Family) one.matter()).iban().equals(listed.iban()));
+                            .anyMatch(version ->
+                                    ((Family) version.matter()).iban().equals(listed.iban()));
             if (replaced && !listed.iban().isEmpty()) {
                 remark.accept("OldIban", listed.name());
             }

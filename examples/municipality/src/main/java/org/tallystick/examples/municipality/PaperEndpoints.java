@@ -73,7 +73,7 @@ final class PaperEndpoints {
     void issueCoupons(List<PrintedKey> keys) {
         requirePrintable(keys);
         town.callAll(keys.stream()
-                .map(one -> new IssueCoupon(one.owner(), AccountCodec.idOf(one.key()), one.limit()))
+                .map(printed -> new IssueCoupon(printed.owner(), AccountCodec.idOf(printed.key()), printed.limit()))
                 .toList());
     }
 
@@ -115,12 +115,17 @@ final class PaperEndpoints {
     private Child requirePrintable(List<PrintedKey> keys) {
         require(!keys.isEmpty() && keys.size() <= 20, "TooMany");
         Child child = childOf(keys.get(0).owner());
-        for (PrintedKey one : keys) {
+        for (PrintedKey printed : keys) {
             require(
-                    town.offer(one.owner().scheme()).form().atTill()
-                            && childOf(one.owner()).equals(child),
+                    town.offer(printed.owner().scheme()).form().atTill()
+                            && childOf(printed.owner()).equals(child),
                     "NoRight");
-            require(one.limit().compareTo(town.right(one.owner()).budget().granted()) <= 0, "LimitReached");
+            require(
+                    printed.limit()
+                                    .compareTo(
+                                            town.right(printed.owner()).budget().granted())
+                            <= 0,
+                    "LimitReached");
         }
         return child;
     }

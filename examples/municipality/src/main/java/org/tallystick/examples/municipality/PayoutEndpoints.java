@@ -85,8 +85,8 @@ record PayoutEndpoints(TownService town, SepaFiles bank) {
                 owed.add(new Owed(
                         payee,
                         id,
-                        sheet.map(one -> one.matter().name()).orElse(""),
-                        sheet.map(one -> one.matter().iban()).orElse(""),
+                        sheet.map(business -> business.matter().name()).orElse(""),
+                        sheet.map(business -> business.matter().iban()).orElse(""),
                         units * town.plan(payee.scheme()).terms().cents(),
                         held,
                         suspended));
@@ -122,9 +122,9 @@ record PayoutEndpoints(TownService town, SepaFiles bank) {
         if (period == town.books.openPeriod()) {
             town.callAll(
                     owed().stream()
-                            .filter(one -> one.cents() > 0 && !one.held())
-                            .map(one ->
-                                    new PayOut(one.payee().scheme(), one.payee().account()))
+                            .filter(debt -> debt.cents() > 0 && !debt.held())
+                            .map(debt -> new PayOut(
+                                    debt.payee().scheme(), debt.payee().account()))
                             .toList(),
                     NothingDue.class);
             require(!of(period).isEmpty(), "NothingDue");
@@ -142,7 +142,7 @@ record PayoutEndpoints(TownService town, SepaFiles bank) {
         List<SepaFiles.CreditTransfer> transfers = new ArrayList<>();
         for (PayoutId id : all) {
             Casework.Payee payee = (Casework.Payee) town.dossiers.history(dossierOf(id.payee())).stream()
-                    .filter(one -> one.at().isBefore(closed))
+                    .filter(version -> version.at().isBefore(closed))
                     .findFirst()
                     .orElseThrow(() -> new OperationRejectedException("NotFound"))
                     .matter();
@@ -183,12 +183,13 @@ record PayoutEndpoints(TownService town, SepaFiles bank) {
             }
         }
         List<Settle> news = said.stream()
-                .filter(one -> !doubtful.contains(reference(one.payout())) || one.settlement() == Settlement.DEBITED)
-                .filter(one -> one.settlement().compareTo(settlement(one.payout())) > 0)
+                .filter(settle ->
+                        !doubtful.contains(reference(settle.payout())) || settle.settlement() == Settlement.DEBITED)
+                .filter(settle -> settle.settlement().compareTo(settlement(settle.payout())) > 0)
                 .toList();
         town.callAll(news);
         int debited = (int) news.stream()
-                .filter(one -> one.settlement() == Settlement.DEBITED)
+                .filter(settle -> settle.settlement() == Settlement.DEBITED)
                 .count();
         return new Reconciled(
                 debited,

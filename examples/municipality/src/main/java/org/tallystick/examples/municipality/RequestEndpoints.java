@@ -75,7 +75,7 @@ record RequestEndpoints(TownService town) {
         if (town.dossiers.history(id).isEmpty()) {
             require(
                     town.dossiers.claimsOf(family.id()).stream()
-                                    .filter(one -> one.matter().owner().equals(owner))
+                                    .filter(earlier -> earlier.matter().owner().equals(owner))
                                     .count()
                             < MAX_CLAIMS_OF_A_RIGHT,
                     "TooMany");
@@ -109,7 +109,8 @@ record RequestEndpoints(TownService town) {
                 || date.isAfter(TownService.day(town.now()))) {
             return Advice.OUTSIDE_YEAR;
         } else if (photo.isPresent()
-                && claims(one -> one.photo().equals(photo)).anyMatch(one -> one.booking() != Booking.CANCELLED)) {
+                && claims(earlier -> earlier.photo().equals(photo))
+                        .anyMatch(earlier -> earlier.booking() != Booking.CANCELLED)) {
             return Advice.SAME_PHOTO;
         } else if (town.offer(owner.scheme()).form() == Form.BILLS) {
             return Advice.MEETS_RULES;
@@ -126,7 +127,7 @@ record RequestEndpoints(TownService town) {
         CostClaim claim = sheet.matter();
         Ruling ruling = claim.ruling().orElse(new Ruling(caller, approved, TownService.text(reason, 500)));
         if (claim.ruling().isEmpty()) {
-            require(claims(claim::equals).anyMatch(one -> one.booking() == Booking.CLAIMED), "Overtaken");
+            require(claims(claim::equals).anyMatch(earlier -> earlier.booking() == Booking.CLAIMED), "Overtaken");
             town.dossiers.revise(
                     sheet,
                     new CostClaim(
@@ -160,8 +161,8 @@ record RequestEndpoints(TownService town) {
     @Endpoint({Caller.HOLDER, Caller.SHOP})
     void askQuestion(AccountId caller, String text) {
         Question question = new Question(dossierOf(caller), TownService.text(text, 1_000), "");
-        List<Question> open = questions(one ->
-                        one.from().equals(question.from()) && one.answer().isEmpty())
+        List<Question> open = questions(asked ->
+                        asked.from().equals(question.from()) && asked.answer().isEmpty())
                 .map(QuestionView::question)
                 .toList();
         if (!open.contains(question)) {
@@ -182,10 +183,10 @@ record RequestEndpoints(TownService town) {
     Requests inbox() {
         return new Requests(
                 claims(any -> true)
-                        .filter(one -> one.booking() == Booking.CLAIMED)
+                        .filter(claim -> claim.booking() == Booking.CLAIMED)
                         .limit(50)
                         .toList(),
-                questions(one -> one.answer().isEmpty()).limit(50).toList());
+                questions(question -> question.answer().isEmpty()).limit(50).toList());
     }
 
     @Endpoint({Caller.HOLDER, Caller.SHOP})
@@ -196,8 +197,8 @@ record RequestEndpoints(TownService town) {
     @Endpoint(Caller.OFFICER)
     Requests requestsOf(Hash id) {
         return new Requests(
-                claims(one -> one.family().equals(id)).toList(),
-                questions(one -> one.from().equals(id)).toList());
+                claims(claim -> claim.family().equals(id)).toList(),
+                questions(question -> question.from().equals(id)).toList());
     }
 
     private Hash dossierOf(AccountId caller) {
@@ -207,34 +208,38 @@ record RequestEndpoints(TownService town) {
     private Stream<ClaimView> claims(Predicate<CostClaim> wanted) {
         return town.dossiers
                 .all(CostClaim.class)
-                .filter(one -> wanted.test(one.matter())
-                        && town.books.sales.containsKey(one.matter().payment()))
-                .map(one -> {
+                .filter(sheet -> wanted.test(sheet.matter())
+                        && town.books.sales.containsKey(sheet.matter().payment()))
+                .map(sheet -> {
                     Payment payment =
-                            town.books.sales.get(one.matter().payment()).payment();
+                            town.books.sales.get(sheet.matter().payment()).payment();
                     String child = town.dossiers
-                            .relative(one.matter().owner())
+                            .relative(sheet.matter().owner())
                             .map(found -> found.child().name())
                             .orElse("");
                     return new ClaimView(
-                            one.id(), one.matter(), child, payment.purchase().amount(), payment.booking());
+                            sheet.id(),
+                            sheet.matter(),
+                            child,
+                            payment.purchase().amount(),
+                            payment.booking());
                 });
     }
 
     private Stream<QuestionView> questions(Predicate<Question> wanted) {
         return town.dossiers
                 .all(Question.class)
-                .filter(one -> wanted.test(one.matter()))
-                .map(one -> {
+                .filter(sheet -> wanted.test(sheet.matter()))
+                .map(sheet -> {
                     Optional<Casework.Payee> from = town.dossiers
-                            .find(one.matter().from(), Casework.Payee.class)
+                            .find(sheet.matter().from(), Casework.Payee.class)
                             .map(Sheet::matter);
                     return new QuestionView(
-                            one.id(),
-                            one.at(),
+                            sheet.id(),
+                            sheet.at(),
                             from.map(Casework.Payee::name).orElse(""),
                             from.orElse(null) instanceof Family,
-                            one.matter());
+                            sheet.matter());
                 });
     }
 }

@@ -94,7 +94,8 @@ record SchemeEndpoints(TownService town) {
                     .filter(shop -> admitKnown
                             && shop.known()
                             && offer.trades().contains(shop.business().trade()))
-                    .filter(shop -> shop.schemes().stream().noneMatch(one -> one.admission() == Admission.DECLINED))
+                    .filter(shop -> shop.schemes().stream()
+                            .noneMatch(participation -> participation.admission() == Admission.DECLINED))
                     .map(shop -> admission(scheme, shop.id(), true))
                     .toList());
             setState(scheme, State.ACTIVE);
@@ -114,7 +115,7 @@ record SchemeEndpoints(TownService town) {
         require(
                 town.dossiers
                                 .all(Business.class)
-                                .filter(one -> !isKnown(one.id()))
+                                .filter(other -> !isKnown(other.id()))
                                 .count()
                         < MAX_WAITING_SHOPS,
                 "TooMany");
@@ -168,9 +169,10 @@ record SchemeEndpoints(TownService town) {
     Map<String, List<Outlet>> places() {
         Map<String, List<Outlet>> places = new TreeMap<>();
         for (ShopView shop : shops()) {
-            for (Participation one : shop.schemes()) {
-                if (one.admission() == Admission.ADMITTED && !town.hasEnded(town.plan(one.scheme()))) {
-                    places.computeIfAbsent(one.scheme().name(), any -> new ArrayList<>())
+            for (Participation participation : shop.schemes()) {
+                if (participation.admission() == Admission.ADMITTED
+                        && !town.hasEnded(town.plan(participation.scheme()))) {
+                    places.computeIfAbsent(participation.scheme().name(), any -> new ArrayList<>())
                             .add(new Outlet(
                                     shop.business().name(), shop.business().trade()));
                 }

@@ -89,11 +89,11 @@ record SepaFiles(String name, String iban) {
                 at(parse(file), "Document/BkToCstmrStmt/Stmt").toList();
         require(!statements.isEmpty(), "BadStatement");
         List<Element> own = statements.stream()
-                .filter(one -> text(one, "Acct/Id/IBAN").equals(iban))
+                .filter(statement -> text(statement, "Acct/Id/IBAN").equals(iban))
                 .toList();
         require(!own.isEmpty(), "OtherAccount");
         return own.stream()
-                .flatMap(one -> at(one, "Ntry"))
+                .flatMap(statement -> at(statement, "Ntry"))
                 .filter(entry -> text(entry, "Sts/Cd").equals("BOOK"))
                 .flatMap(SepaFiles::lines)
                 .toList();
@@ -101,10 +101,10 @@ record SepaFiles(String name, String iban) {
 
     private static Stream<StatementLine> lines(Element entry) {
         List<Element> details = at(entry, "NtryDtls/TxDtls").toList();
-        return details.stream().map(one -> {
+        return details.stream().map(detail -> {
             long cents = Stream.of(
-                            at(one, "Amt"),
-                            at(one, "AmtDtls/TxAmt/Amt"),
+                            at(detail, "Amt"),
+                            at(detail, "AmtDtls/TxAmt/Amt"),
                             at(entry, "Amt").filter(any -> details.size() == 1))
                     .flatMap(same -> same)
                     .findFirst()
@@ -113,11 +113,11 @@ record SepaFiles(String name, String iban) {
                     .filter(amount -> amount.matches("\\d{1,12}(\\.\\d{1,2}0{0,3})?"))
                     .map(amount -> new BigDecimal(amount).movePointRight(2).longValueExact())
                     .orElse(-1L);
-            boolean debit = (text(one, "CdtDbtInd") + text(entry, "CdtDbtInd")).startsWith("DBIT");
-            boolean marked = at(one, "RtrInf").findAny().isPresent()
+            boolean debit = (text(detail, "CdtDbtInd") + text(entry, "CdtDbtInd")).startsWith("DBIT");
+            boolean marked = at(detail, "RtrInf").findAny().isPresent()
                     || text(entry, "RvslInd").matches("true|1");
             return new StatementLine(
-                    text(one, "Refs/EndToEndId"),
+                    text(detail, "Refs/EndToEndId"),
                     cents,
                     debit && !marked,
                     !debit && marked,
@@ -141,14 +141,14 @@ record SepaFiles(String name, String iban) {
     private static Stream<Element> at(Node from, String path) {
         String[] steps = path.split("/", 2);
         return Stream.iterate(from.getFirstChild(), Objects::nonNull, Node::getNextSibling)
-                .filter(one -> CAMT.equals(one.getNamespaceURI()) && steps[0].equals(one.getLocalName()))
-                .flatMap(one -> steps.length == 1 ? Stream.of((Element) one) : at(one, steps[1]));
+                .filter(child -> CAMT.equals(child.getNamespaceURI()) && steps[0].equals(child.getLocalName()))
+                .flatMap(child -> steps.length == 1 ? Stream.of((Element) child) : at(child, steps[1]));
     }
 
     private static String text(Node from, String path) {
         return at(from, path)
                 .findFirst()
-                .map(one -> one.getTextContent().strip())
+                .map(element -> element.getTextContent().strip())
                 .orElse("");
     }
 }

@@ -81,8 +81,9 @@ final class TillEndpoints {
         return possible(
                 caller,
                 keys.stream()
-                        .map(one -> new Member(
-                                one.scheme(), withPin ? paper.cardOf(one.key()) : AccountCodec.idOf(one.key())))
+                        .map(printed -> new Member(
+                                printed.scheme(),
+                                withPin ? paper.cardOf(printed.key()) : AccountCodec.idOf(printed.key())))
                         .toList());
     }
 
@@ -91,7 +92,7 @@ final class TillEndpoints {
     List<Possible> scanDigits(AccountId caller, String code) {
         List<Member> cards;
         synchronized (this) {
-            cards = find(one -> one.code.equals(code)).cards;
+            cards = find(shown -> shown.code.equals(code)).cards;
         }
         return possible(caller, cards);
     }
@@ -108,7 +109,7 @@ final class TillEndpoints {
             });
         }
         require(!found.isEmpty(), "UnknownCode");
-        found.removeIf(one -> one.reason().equals("NotAdmitted"));
+        found.removeIf(offer -> offer.reason().equals("NotAdmitted"));
         require(!found.isEmpty(), "NotAdmitted");
         return found;
     }
@@ -162,8 +163,8 @@ final class TillEndpoints {
     /** The till asks this until the holder has answered. {@code seen} are the digits, or the number in the QR code. */
     @Endpoint(Caller.SHOP)
     synchronized Optional<Signed<Pass>> askHolder(AccountId caller, Member card, String seen, Amount amount) {
-        Showing phone = find(one -> one.cards.contains(card)
-                && (one.code.equals(seen) || Long.toString(one.number).equals(seen)));
+        Showing phone = find(shown -> shown.cards.contains(card)
+                && (shown.code.equals(seen) || Long.toString(shown.number).equals(seen)));
         require(
                 phone.declined
                         || phone.asked.stream().allMatch(open -> open.shop().equals(caller)),
@@ -192,16 +193,18 @@ final class TillEndpoints {
         require(own != null && own.asked.equals(Optional.of(asked)), "Overtaken");
         require(
                 pass.stream()
-                        .allMatch(one -> one.signatures().size() == 1
-                                && one.contract().length() < 64
-                                && one.statement().scheme().equals(asked.card().scheme())),
+                        .allMatch(signed -> signed.signatures().size() == 1
+                                && signed.contract().length() < 64
+                                && signed.statement()
+                                        .scheme()
+                                        .equals(asked.card().scheme())),
                 "StatementRejected");
         own.consent = pass;
         own.declined = pass.isEmpty();
     }
 
     private Showing find(Predicate<Showing> wanted) {
-        showing.values().removeIf(one -> one.until.isBefore(town.now()));
+        showing.values().removeIf(shown -> shown.until.isBefore(town.now()));
         return showing.values().stream()
                 .filter(wanted)
                 .findFirst()

@@ -62,7 +62,7 @@ class FamilyListTest {
         FamilyList list = read(HEAD + LINE + LINE.replace(right, wrong), "UTF-8");
         String named = kind.equals("NoChild") ? "Ö. Bakker" : "Zoë".replace(right, wrong);
         assertThat(list.remarks).containsExactly(new FamilyList.Remark(3, kind, named));
-        assertThat(list.families.values().stream().flatMap(one -> one.family().children().stream()))
+        assertThat(list.families.values().stream().flatMap(family -> family.family().children().stream()))
                 .hasSize(children);
     }
 

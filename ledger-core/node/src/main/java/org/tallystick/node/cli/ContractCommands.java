@@ -47,12 +47,13 @@ final class ContractCommands {
             SchemaDecoder decoder = node.decoder(words.isEmpty() ? "" : words.get(0));
             List<ContractSchema.Operation> all = kind.apply(decoder.schema());
             ContractSchema.Operation operation = all.stream()
-                    .filter(one -> words.size() > 1 && one.type().name().equalsIgnoreCase(words.get(1)))
+                    .filter(candidate ->
+                            words.size() > 1 && candidate.type().name().equalsIgnoreCase(words.get(1)))
                     .findFirst()
                     .orElseThrow(() -> Exit.USAGE.because(
                             "name one of these:",
                             all.stream()
-                                    .map(one -> one.type().name() + usage("", one.type()))
+                                    .map(candidate -> candidate.type().name() + usage("", candidate.type()))
                                     .toList()));
             Map<String, String> given = new TreeMap<>();
             for (String word : words.subList(2, words.size())) {

@@ -57,7 +57,7 @@ final class ContractJars {
     private void read(Path file) {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             for (ZipEntry entry : jar.stream()
-                    .filter(one -> one.getName().matches("[^-]+\\.class"))
+                    .filter(candidate -> candidate.getName().matches("[^-]+\\.class"))
                     .toList()) {
                 String name = entry.getName().replace(".class", "");
                 byte[] code = jar.getInputStream(entry).readAllBytes();

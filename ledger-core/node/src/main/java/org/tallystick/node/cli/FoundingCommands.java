@@ -79,11 +79,11 @@ final class FoundingCommands {
                 writeText(
                         settings.file(Tallystick.FILE),
                         Stream.of(Setting.values())
-                                .filter(one -> one != Setting.DIRECTORY)
-                                .map(one -> "# " + one.meaning() + ".\n"
-                                        + (one == Setting.LISTEN
+                                .filter(setting -> setting != Setting.DIRECTORY)
+                                .map(setting -> "# " + setting.meaning() + ".\n"
+                                        + (setting == Setting.LISTEN
                                                 ? "listen=" + listen
-                                                : "#" + one.key() + "=" + one.preset())
+                                                : "#" + setting.key() + "=" + setting.preset())
                                         + "\n")
                                 .collect(Collectors.joining("\n")));
             }
@@ -164,7 +164,9 @@ final class FoundingCommands {
                                 + "; a decision needs " + all.threshold() + "\n")
                         .orElse("")
                 + "Contracts:  "
-                + genesis.contracts().stream().map(one -> one.id().name()).collect(Collectors.joining(", ")) + "\n";
+                + genesis.contracts().stream()
+                        .map(contract -> contract.id().name())
+                        .collect(Collectors.joining(", ")) + "\n";
     }
 
     @Command(name = "join", description = "Check a genesis, and make it this node's.")

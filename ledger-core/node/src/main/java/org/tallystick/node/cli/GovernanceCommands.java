@@ -111,7 +111,8 @@ final class GovernanceCommands {
                     List.of(ledger.governance()
                             .release(
                                     node.contracts().stream()
-                                            .filter(one -> one.id().name().equals(words.get(1)))
+                                            .filter(contract ->
+                                                    contract.id().name().equals(words.get(1)))
                                             .max(Comparator.comparingInt(Contract::version))
                                             .orElseThrow(() -> Exit.CONTRACTS.because("no jar had " + words.get(1)
                                                     + " when this node started; add it, and restart")),

@@ -79,7 +79,7 @@ final class RecoverCommand implements Remote {
             PrivateKey signer = KeyFile.open(key, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
             if (statement.config().governance().stream()
                     .flatMap(all -> all.governors().stream())
-                    .noneMatch(one -> one.recoveryKey().equals(signer.publicKey()))) {
+                    .noneMatch(governor -> governor.recoveryKey().equals(signer.publicKey()))) {
                 throw Exit.KEYS.because(key + " is not the recovery key of a present governor");
             }
             signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));

@@ -66,7 +66,8 @@ record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contr
     Validator validator(String name) {
         List<Validator> all = ledger.config().validators().validators();
         List<Validator> found = all.stream()
-                .filter(one -> one.name().equals(name) || one.key().toString().equals(name))
+                .filter(validator -> validator.name().equals(name)
+                        || validator.key().toString().equals(name))
                 .toList();
         if (found.size() != 1) {
             throw Exit.USAGE.because("give the name or key of one of the validators "

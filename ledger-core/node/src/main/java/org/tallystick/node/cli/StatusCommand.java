@@ -85,7 +85,8 @@ final class StatusCommand implements Remote {
         Metrics now = ledger.operations().metrics();
         Health health = now.health();
         Map<String, Object> validators = new LinkedHashMap<>();
-        now.validators().forEach(one -> validators.put(one.name(), one.online() ? "online" : "offline"));
+        now.validators()
+                .forEach(validator -> validators.put(validator.name(), validator.online() ? "online" : "offline"));
         Map<String, Object> versions = new LinkedHashMap<>();
         ledger.state()
                 .schemas()

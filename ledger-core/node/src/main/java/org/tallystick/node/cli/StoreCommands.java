@@ -173,7 +173,7 @@ final class StoreCommands {
         return new Reply(
                 count == 0 ? Exit.OK : Exit.DAMAGED,
                 done + " Damaged: " + count + "."
-                        + left.stream().map(one -> "\n  " + one).collect(Collectors.joining()),
+                        + left.stream().map(finding -> "\n  " + finding).collect(Collectors.joining()),
                 object("damaged", count, "findings", left));
     }
 }

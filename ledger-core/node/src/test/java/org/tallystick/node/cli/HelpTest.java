@@ -22,7 +22,8 @@ class HelpTest extends Terminal {
                         .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
                         .toList())
                 .contains(Stream.of(Setting.values())
-                        .map(one -> "| `" + one.key() + "` | " + one.preset() + " | " + one.meaning() + " |")
+                        .map(setting ->
+                                "| `" + setting.key() + "` | " + setting.preset() + " | " + setting.meaning() + " |")
                         .toList());
     }
 }

@@ -34,7 +34,7 @@ class RollingUpgradeIT extends Terminal {
             Path home = Path.of(words[0]);
             char[] passphrase = Files.readString(home.resolve("passphrase")).toCharArray();
             List<InetSocketAddress> all = Stream.of(words[2].split(","))
-                    .map(one -> new InetSocketAddress("127.0.0.1", Integer.parseInt(one.split(":")[1])))
+                    .map(port -> new InetSocketAddress("127.0.0.1", Integer.parseInt(port.split(":")[1])))
                     .toList();
             try (Ledger ledger = Ledger.builder()
                     .genesis(GenesisFile.load(home.resolve("genesis.json")))

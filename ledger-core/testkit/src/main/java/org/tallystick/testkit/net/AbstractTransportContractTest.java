@@ -99,7 +99,7 @@ public abstract class AbstractTransportContractTest {
         for (int i = 1; i <= count; i++) {
             mesh.add(start(i, mesh.toArray(TestNode[]::new)));
         }
-        mesh.forEach(one -> mesh.forEach(other -> awaitConnected(one, other)));
+        mesh.forEach(node -> mesh.forEach(other -> awaitConnected(node, other)));
         return mesh;
     }
 

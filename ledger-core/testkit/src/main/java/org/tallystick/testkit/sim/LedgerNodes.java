@@ -40,7 +40,7 @@ public final class LedgerNodes implements SimNodes {
     public Ledger open(Parts parts) {
         List<Contract<?>> contracts = new ArrayList<>(List.of(tokens.apply(parts.machine()), governance));
         SimContracts.further(parts.upToDate()).stream()
-                .filter(one -> parts.genesis().lists(one.id()))
+                .filter(contract -> parts.genesis().lists(contract.id()))
                 .forEach(contracts::add);
         return SoloLedger.open(
                 new NodeConfig(

@@ -55,15 +55,15 @@ public final class SimCaller {
             lastFirst.add(0, TransactionCodec.sign(body, List.of(key)));
         }
         for (SimMachine machine : cluster.running()) {
-            lastFirst.forEach(one -> machine.runtime()
+            lastFirst.forEach(transaction -> machine.runtime()
                     .enter(
                             SimTrace.Kind.SUBMIT,
                             machine.number(),
-                            () -> machine.ledger().submit(one)));
+                            () -> machine.ledger().submit(transaction)));
         }
         List<Receipt> receipts = new ArrayList<>();
-        lastFirst.forEach(one ->
-                receipts.add(0, ask(ledger -> ledger.submit(one).thenApply(SubmitResult::receiptOrThrow))));
+        lastFirst.forEach(transaction ->
+                receipts.add(0, ask(ledger -> ledger.submit(transaction).thenApply(SubmitResult::receiptOrThrow))));
         return receipts;
     }
 
@@ -88,7 +88,7 @@ public final class SimCaller {
         for (int i = 0; i < MAX_TRIES && !answer.isDone(); i++) {
             SimMachine machine = Collections.max(
                     cluster.running(),
-                    Comparator.comparing(one -> one.ledger().head().height()));
+                    Comparator.comparing(candidate -> candidate.ledger().head().height()));
             machine.runtime()
                     .enter(
                             SimTrace.Kind.SUBMIT,

@@ -39,7 +39,7 @@ public final class SimContracts {
     /** What a node of a closed network has beside the contracts for tokens and governance. */
     static List<RecordContract> further(boolean upToDate) {
         return Stream.concat(FIRST.stream(), COUNTERS.stream().skip(upToDate ? 1 : LAST_VERSION))
-                .filter(one -> !(one instanceof TokenContract || one instanceof GovernanceContract))
+                .filter(contract -> !(contract instanceof TokenContract || contract instanceof GovernanceContract))
                 .toList();
     }
 

@@ -66,12 +66,13 @@ public final class SimRun {
         this.scenario = scenario;
         SplittableRandom chance = new SplittableRandom(scenario.seed());
         boolean closed = scenario.faults().stream()
-                .anyMatch(one -> FaultCatalogue.type(one.fault().name()).reach() == FaultType.Reach.RULES);
+                .anyMatch(planned -> FaultCatalogue.type(planned.fault().name()).reach() == FaultType.Reach.RULES);
         cluster = new SimCluster(
                 scenario.shape(), crypto, nodes, chance.nextLong(), closed ? scenario.accounts() + 1 : 0);
         scenario.faults().stream()
-                .filter(one -> one.fault().name().equals("upgrade-contract") && cluster.isHonest(one.machine()))
-                .forEach(one -> cluster.machine(one.machine()).setUpToDate(false));
+                .filter(planned ->
+                        planned.fault().name().equals("upgrade-contract") && cluster.isHonest(planned.machine()))
+                .forEach(planned -> cluster.machine(planned.machine()).setUpToDate(false));
         workload = new SimWorkload(cluster, scenario.accounts(), scenario.lanes(), scenario.pause(), chance.nextLong());
         if (scenario.rogue()) {
             workload.addRogue(cluster, ROGUE_PAUSE, chance.nextLong());

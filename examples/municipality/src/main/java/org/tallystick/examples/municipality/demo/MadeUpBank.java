@@ -30,12 +30,13 @@ public final class MadeUpBank {
 
     private String statement(String id, String file) {
         StringBuilder entries = new StringBuilder();
-        TRANSFER.matcher(file).results().forEach(one -> {
-            entries.append(entry(one, "DBIT", ""));
-            if (closed.contains(one.group(3))) {
-                entries.append(entry(one, "CRDT", "<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>"));
+        TRANSFER.matcher(file).results().forEach(transfer -> {
+            entries.append(entry(transfer, "DBIT", ""));
+            if (closed.contains(transfer.group(3))) {
+                entries.append(entry(transfer, "CRDT", "<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>"));
             } else {
-                received.merge(one.group(3), Long.parseLong(one.group(2).replace(".", "")), Long::sum);
+                received.merge(
+                        transfer.group(3), Long.parseLong(transfer.group(2).replace(".", "")), Long::sum);
             }
         });
         return """

@@ -55,7 +55,9 @@ final class PersonalDataSearch {
         Ledger ledger = town.ledger();
         for (long height = 1; height <= ledger.head().height(); height++) {
             FinalBlock block = ledger.chain().block(height).join().orElseThrow();
-            block.block().transactions().forEach(one -> search(TransactionCodec.encodeBody(one.body())));
+            block.block()
+                    .transactions()
+                    .forEach(transaction -> search(TransactionCodec.encodeBody(transaction.body())));
             for (Receipt receipt : block.receipts()) {
                 receipt.events().forEach(event -> search(event.data()));
                 if (receipt.outcome() instanceof Outcome.Succeeded done) {
@@ -76,7 +78,7 @@ final class PersonalDataSearch {
         town.close();
         try (Stream<Path> all = Files.walk(town.directory)) {
             for (Path file : all.filter(Files::isRegularFile)
-                    .filter(one -> !one.startsWith(town.directory.resolve(NodeProcess.NATIVE)))
+                    .filter(path -> !path.startsWith(town.directory.resolve(NodeProcess.NATIVE)))
                     .toList()) {
                 search(Bytes.wrap(Files.readAllBytes(file)));
             }

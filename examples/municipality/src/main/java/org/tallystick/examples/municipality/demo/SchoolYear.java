@@ -183,7 +183,7 @@ final class SchoolYear {
     private void mishaps(int week) {
         List<Resident> some = folk.residents.stream()
                 .skip(1 + (long) week * (folk.residents.size() - 10) / WEEKS)
-                .filter(one -> one.phone != null)
+                .filter(resident -> resident.phone != null)
                 .limit(1 + folk.residents.size() / 200)
                 .toList();
         switch (week % 6) {
@@ -244,8 +244,8 @@ final class SchoolYear {
         String working =
                 pool.till().call("workingCards", "scheme", folk.stadjerspas).toString();
         List<Purse> purses = swimmers.stream()
-                .map(one -> one.in(folk.stadjerspas).get(0))
-                .filter(one -> one.left > 0)
+                .map(resident -> resident.in(folk.stadjerspas).get(0))
+                .filter(purse -> purse.left > 0)
                 .toList();
         List<Redeem> kept = purses.stream()
                 .map(purse -> folk.sale(pool, purse, 1, town.now()))
@@ -340,7 +340,7 @@ final class SchoolYear {
             statements.add(bank.execute(
                     folk.officer.call("paymentFile", "period", period).asString()));
         }
-        statements.forEach(one -> folk.officer.call("readStatement", "file", one));
+        statements.forEach(statement -> folk.officer.call("readStatement", "file", statement));
     }
 
     private void endOfYear() throws IOException {
@@ -355,14 +355,15 @@ final class SchoolYear {
                 () -> town.ledger()
                         .query(new AttachmentRecords.ReceiptOf(1))
                         .join()
-                        .filter(one -> one.missing().isEmpty()));
+                        .filter(receipt -> receipt.missing().isEmpty()));
         compareBooks();
         report.put("roots_equal", rootsEqual());
         List<String> personal = Stream.concat(
-                        folk.residents.stream().flatMap(one -> one.home.personalData()),
+                        folk.residents.stream().flatMap(resident -> resident.home.personalData()),
                         folk.shops.stream()
-                                .flatMap(one -> Stream.of(
-                                        one.business().name(), one.business().iban())))
+                                .flatMap(keeper -> Stream.of(
+                                        keeper.business().name(),
+                                        keeper.business().iban())))
                 .toList();
         books.compare(
                 "the search finds planted data",
@@ -399,19 +400,19 @@ final class SchoolYear {
         books.totals.put("left", books.left());
         for (String name : List.of("granted", "paid", "refunded", "left")) {
             long sum = totals.valueStream()
-                    .mapToLong(one -> one.get(name).asLong()
-                            + (name.equals("left") ? one.get("lapsed").asLong() : 0))
+                    .mapToLong(total -> total.get(name).asLong()
+                            + (name.equals("left") ? total.get("lapsed").asLong() : 0))
                     .sum();
             report.put(name, sum);
             books.compare(name, books.totals.getOrDefault(name, 0L), sum);
         }
         folk.residents.stream()
-                .flatMap(one -> one.purses.stream())
-                .forEach(one -> books.compare(
+                .flatMap(resident -> resident.purses.stream())
+                .forEach(purse -> books.compare(
                         "a right",
-                        one.left,
+                        purse.left,
                         town.ledger()
-                                .query(new RightOf(one.owner))
+                                .query(new RightOf(purse.owner))
                                 .join()
                                 .orElseThrow()
                                 .budget()

@@ -27,7 +27,7 @@ final class SecondBooks {
 
     long left() {
         return folk.residents.stream()
-                .flatMap(one -> one.purses.stream())
+                .flatMap(resident -> resident.purses.stream())
                 .mapToLong(purse -> cents(purse, purse.left))
                 .sum();
     }

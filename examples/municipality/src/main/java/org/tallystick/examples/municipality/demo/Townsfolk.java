@@ -73,7 +73,7 @@ public final class Townsfolk {
 
         List<Purse> in(Scheme scheme) {
             return purses.stream()
-                    .filter(one -> one.owner.scheme().equals(scheme))
+                    .filter(purse -> purse.owner.scheme().equals(scheme))
                     .toList();
         }
     }
@@ -176,7 +176,10 @@ public final class Townsfolk {
     }
 
     void upload(Scheme scheme) {
-        upload(scheme, MadeUpPeople.list(residents.stream().map(one -> one.home).toList()));
+        upload(
+                scheme,
+                MadeUpPeople.list(
+                        residents.stream().map(resident -> resident.home).toList()));
     }
 
     /** Uploads again when the import is interrupted, as the page advises. */
@@ -211,7 +214,7 @@ public final class Townsfolk {
                 "linkKeys",
                 "keys",
                 resident.purses.stream()
-                        .map(one -> Map.of("owner", one.owner, "card", AccountCodec.idOf(one.key.publicKey())))
+                        .map(purse -> Map.of("owner", purse.owner, "card", AccountCodec.idOf(purse.key.publicKey())))
                         .toList());
     }
 

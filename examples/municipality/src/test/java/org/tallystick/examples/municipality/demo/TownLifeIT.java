@@ -108,7 +108,7 @@ class TownLifeIT {
         officer.call("family", "id", family.id)
                 .at("/children/0/rights")
                 .valueStream()
-                .map(one -> TownJson.MAPPER.treeToValue(one.get("owner"), Owner.class))
+                .map(right -> TownJson.MAPPER.treeToValue(right.get("owner"), Owner.class))
                 .filter(owner -> owner.scheme().equals(scheme))
                 .forEach(owner -> family.purses.add(new Purse(owner, 0)));
         family.letter = family.phone.call("movingCode").asString();
@@ -130,7 +130,7 @@ class TownLifeIT {
                             "photo",
                             "journal",
                             "totals")
-                    .forEach(one -> refused("NotSignedIn", () -> other.call(one)));
+                    .forEach(operation -> refused("NotSignedIn", () -> other.call(operation)));
             assertThatThrownBy(() -> other.get("/v1/blocks/1")).hasMessageContaining("MissingRole");
         }
         refused("NotSignedIn", () -> stranger.call("scan"));
@@ -361,8 +361,8 @@ class TownLifeIT {
         family.phone.call("askQuestion", "text", "A private matter");
         JsonNode request = folk.claim(family, family.in(folk.schoolCosts).get(0), 700, Expense.TRIP);
         refused("StillRunning", () -> officer.call("eraseFamily", "id", family.id));
-        family.purses.forEach(one ->
-                officer.call("correct", "owner", one.owner, "granted", one.left, "active", false, "reason", "REVIEW"));
+        family.purses.forEach(purse -> officer.call(
+                "correct", "owner", purse.owner, "granted", purse.left, "active", false, "reason", "REVIEW"));
         refused("StillOwed", () -> officer.call("eraseFamily", "id", family.id));
         officer.call("decide", "id", request.get("id"), "approved", false, "reason", "Moved away");
         officer.call("eraseFamily", "id", family.id);
