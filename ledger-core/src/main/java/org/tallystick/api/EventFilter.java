@@ -9,8 +9,7 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Receipt;
 
 /** Takes the events of one type out of blocks. */
-record EventFilter<E extends Event>(
-        ContractCodec records, Class<E> type, Position from, Consumer<FinalEvent<E>> listener)
+record EventFilter<E extends Event>(ContractCodec codec, Class<E> type, Position from, Consumer<FinalEvent<E>> listener)
         implements BlockListener {
     @Override
     public void onBlock(FinalBlock block) {
@@ -18,10 +17,10 @@ record EventFilter<E extends Event>(
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
                 Position at = new Position(block.height(), index++, Optional.of(block.hash()));
-                if (event.contract().equals(records.id())
+                if (event.contract().equals(codec.id())
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {
-                    listener.accept(new FinalEvent<>(type.cast(CallResult.read(records, event)), at, receipt));
+                    listener.accept(new FinalEvent<>(type.cast(CallResult.read(codec, event)), at, receipt));
                 }
             }
         }

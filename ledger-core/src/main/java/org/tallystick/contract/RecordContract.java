@@ -27,7 +27,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     private final Map<Class<?>, Rule<Object, Object>> rules = new HashMap<>();
     private final Map<Class<?>, Answer<Object, Object>> answers = new HashMap<>();
     private final List<ContractSchema.Table> tables = new ArrayList<>();
-    private volatile ContractCodec records;
+    private volatile ContractCodec codec;
 
     /** Executes a call. */
     @FunctionalInterface
@@ -154,7 +154,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     private void requireOpen() {
-        if (records != null) {
+        if (codec != null) {
             throw new IllegalStateException(
                     "calls, queries and tables are registered in the constructor of a contract");
         }
@@ -166,13 +166,13 @@ public abstract class RecordContract implements Contract<Call<?>> {
      * @throws IllegalArgumentException when the contract is impossible, with the field and the limit
      */
     public final ContractCodec codec() {
-        ContractCodec made = records;
+        ContractCodec made = codec;
         if (made == null) {
             synchronized (this) {
-                made = records == null
+                made = codec == null
                         ? new ContractCodec(this, classes, rules.keySet(), answers.keySet(), tables)
-                        : records;
-                records = made;
+                        : codec;
+                codec = made;
             }
         }
         return made;

@@ -12,11 +12,11 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
 /** Decides whether a signed statement counts for a call. */
-record StatementCheck(Signed<?> signed, ContractCodec records, CallContext context) {
+record StatementCheck(Signed<?> signed, ContractCodec codec, CallContext context) {
     void accept() throws ContractRevert {
         Statement statement = signed.statement();
         require(signed.ledger().equals(context.chainId()), Cause.OTHER_LEDGER);
-        require(signed.contract().equals(records.schema().contract().name()), Cause.OTHER_CONTRACT);
+        require(signed.contract().equals(codec.schema().contract().name()), Cause.OTHER_CONTRACT);
         require(!context.timestamp().isAfter(statement.validUntil()), Cause.EXPIRED);
         require(
                 statement
@@ -52,7 +52,7 @@ record StatementCheck(Signed<?> signed, ContractCodec records, CallContext conte
             keys.add(key);
         }
         require(keys.size() >= account.map(AccountRecord::threshold).orElse(1), Cause.TOO_FEW_SIGNATURES);
-        Bytes message = records.message(signed.ledger(), signed.statement(), signed.signer());
+        Bytes message = codec.message(signed.ledger(), signed.statement(), signed.signer());
         for (TransactionSignature signature : signed.signatures()) {
             require(context.verify(signature.key(), message, signature.signature()), Cause.WRONG_SIGNATURE);
         }

@@ -31,13 +31,13 @@ import org.tallystick.model.Bytes;
 public class RecordCodecBenchmark {
     private static final int MAX_MEMO = 1024;
 
-    private final ContractCodec records = new TokenContract().codec();
+    private final ContractCodec codec = new TokenContract().codec();
     private final Transfer transfer = new Transfer(
             Sha256.hash(Bytes.utf8("asset")),
             new AccountId(Sha256.hash(Bytes.utf8("account"))),
             Amount.of(250),
             Bytes.utf8("rent"));
-    private final Bytes encoded = records.encode(transfer);
+    private final Bytes encoded = codec.encode(transfer);
     private final Bytes byHand = handwritten(transfer);
 
     private static Bytes handwritten(Transfer call) {
@@ -53,7 +53,7 @@ public class RecordCodecBenchmark {
     /** Encodes from the schema. */
     @Benchmark
     public Bytes encodeRecord() {
-        return records.encode(transfer);
+        return codec.encode(transfer);
     }
 
     /** Encodes by hand. */
@@ -65,7 +65,7 @@ public class RecordCodecBenchmark {
     /** Decodes from the schema. */
     @Benchmark
     public Object decodeRecord() throws MalformedException {
-        return records.call(encoded);
+        return codec.call(encoded);
     }
 
     /** Decodes by hand. */

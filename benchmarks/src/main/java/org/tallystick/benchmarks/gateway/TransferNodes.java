@@ -182,7 +182,7 @@ final class TransferNodes implements AutoCloseable {
         String token = ReaderStatement.sign(
                         first.chainId(), gateway, payees.get(0), first.now().plusSeconds(500), keys.get(0))
                 .token();
-        ContractCodec records = first.state().codec(TokenContract.ID).orElseThrow();
+        ContractCodec codec = first.state().codec(TokenContract.ID).orElseThrow();
         return RawHttp.clients(CLIENTS, (index, on) -> {
             try (RawHttp http = new RawHttp(gateway, 1)) {
                 for (long sequence = first.state()
@@ -193,7 +193,7 @@ final class TransferNodes implements AutoCloseable {
                     Transaction body = Transaction.builder(first.chainId(), payees.get(index))
                             .place(1_000, sequence)
                             .validUntil(first.now().plusSeconds(60))
-                            .call(TokenContract.ID, records.encode(transfer()))
+                            .call(TokenContract.ID, codec.encode(transfer()))
                             .build();
                     Object signature = ValueJson.scalar(TransactionCodec.sign(body, List.of(keys.get(index)))
                             .witnesses()

@@ -86,7 +86,7 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
         }
 
         private boolean isByzantineBehaviour(String name) {
-            return engine.villains().stream()
+            return engine.byzantine().stream()
                     .anyMatch(behaviour -> behaviour.name().equals(name));
         }
 

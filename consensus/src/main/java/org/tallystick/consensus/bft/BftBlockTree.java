@@ -37,7 +37,7 @@ final class BftBlockTree {
         private ProposedBlock spare; // such a copy, while another is looked at
         private int invalidCopies; // of those that others sent
         private int invalidDirect;
-        private EpochInfo outlook;
+        private EpochInfo epochInfo;
 
         Entry(ProposedBlock block) {
             this.block = block;
@@ -92,9 +92,9 @@ final class BftBlockTree {
     }
 
     /** Takes in a block that this node built, which counts as checked. */
-    void offerBuilt(ProposedBlock block, EpochInfo outlook) {
+    void offerBuilt(ProposedBlock block, EpochInfo epochInfo) {
         Entry entry = new Entry(block);
-        entry.outlook = outlook;
+        entry.epochInfo = epochInfo;
         entry.status = Status.VALID;
         entries.put(block.hash(), entry);
     }
@@ -135,8 +135,8 @@ final class BftBlockTree {
     }
 
     /** Sets the epoch information after the last final block. */
-    void setHeadOutlook(EpochInfo outlook) {
-        headLeadsToEnd = outlook.isEnding();
+    void setHeadEpochInfo(EpochInfo epochInfo) {
+        headLeadsToEnd = epochInfo.isEnding();
     }
 
     /** Whether only empty blocks may follow a block, up to the last of the epoch; so far as it has been checked. */
@@ -145,7 +145,7 @@ final class BftBlockTree {
             return headLeadsToEnd;
         }
         Entry entry = entries.get(block);
-        return entry != null && entry.outlook != null && entry.outlook.isEnding();
+        return entry != null && entry.epochInfo != null && entry.epochInfo.isEnding();
     }
 
     /** Whether a block that is held is the last of the epoch. */
@@ -198,7 +198,7 @@ final class BftBlockTree {
         if (result instanceof CheckResult.Valid valid) {
             entry.spare = null;
             entry.status = Status.VALID;
-            entry.outlook = valid.outlook();
+            entry.epochInfo = valid.epochInfo();
         } else if (result instanceof CheckResult.Untimely untimely) {
             entry.status = Status.UNTIMELY;
             if (!entry.certified) {

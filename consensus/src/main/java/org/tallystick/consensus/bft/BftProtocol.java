@@ -44,7 +44,7 @@ final class BftProtocol implements ConsensusProtocol {
         } else if (event instanceof EngineEvent.Received received) {
             received(received, effects);
         } else if (event instanceof EngineEvent.Finalized finalized
-                && finalized.outlook().config().epoch() > epoch.committee().epoch()) {
+                && finalized.epochInfo().config().epoch() > epoch.committee().epoch()) {
             enter(finalized, effects);
         } else {
             if (event instanceof EngineEvent.PendingTransactions work) {
@@ -74,9 +74,9 @@ final class BftProtocol implements ConsensusProtocol {
             effects.accept(new Effect.CancelTimer(timer));
         }
         List<VoteJournal.Entry> records = laterRecords;
-        epoch = new EpochProtocol(context.in(last.outlook().config()), this::nextRequest);
+        epoch = new EpochProtocol(context.in(last.epochInfo().config()), this::nextRequest);
         EngineEvent.Start start = new EngineEvent.Start(
-                last.head(), last.hash(), last.certificate(), records, readyTransactions, last.outlook());
+                last.head(), last.hash(), last.certificate(), records, readyTransactions, last.epochInfo());
         begin(start, vouched, effects);
         early.take(epoch.committee().epoch()).forEach(message -> epoch.handle(message, effects));
     }

@@ -30,7 +30,7 @@ final class EpochProtocol {
     private final Fetcher fetcher;
     private final BftCatchUpServer answers;
     private final BftLostJournalGuard guard;
-    private final BftMessageValidator intake;
+    private final BftMessageValidator messageValidator;
     private final ProposalIntake proposals;
     private final Pacemaker pacemaker;
     private final Resender resender;
@@ -55,9 +55,9 @@ final class EpochProtocol {
         fetcher = new Fetcher(core, finalizer, parents);
         answers = new BftCatchUpServer(core, self);
         guard = new BftLostJournalGuard(core, desk, answers, !context.signers().isEmpty());
-        intake = new BftMessageValidator(core, desk, guard, evidence, certifier);
-        proposals = new ProposalIntake(core, desk, intake, fetcher);
-        voter.countAt(intake);
+        messageValidator = new BftMessageValidator(core, desk, guard, evidence, certifier);
+        proposals = new ProposalIntake(core, desk, messageValidator, fetcher);
+        voter.countAt(messageValidator);
         pacemaker = new Pacemaker(core, voter, proposer, guard);
         resender = new Resender(core);
         recovery = new Recovery(core, certifier, guard);
@@ -149,7 +149,7 @@ final class EpochProtocol {
     private boolean received(NodeId from, Bytes message) {
         Envelope envelope;
         try {
-            envelope = core.codec().decode(message, intake::isKnown);
+            envelope = core.codec().decode(message, messageValidator::isKnown);
         } catch (MalformedException e) {
             return false; // not a message of this chain and epoch; the transport sees to senders of noise
         }
@@ -165,9 +165,9 @@ final class EpochProtocol {
 
     private boolean dispatch(Item item, NodeId from) {
         if (item instanceof Vote vote) {
-            return intake.vote(vote, from);
+            return messageValidator.vote(vote, from);
         } else if (item instanceof Certificate certificate) {
-            intake.certificate(certificate, from);
+            messageValidator.certificate(certificate, from);
         } else if (item instanceof BftProposal proposal) {
             proposals.proposal(proposal, from);
         } else if (item instanceof Item.BlockReply reply) {
@@ -221,7 +221,7 @@ final class EpochProtocol {
             certifier.record(certificate);
         }
         views.setHead(hash, head.height(), head.timestamp(), view);
-        core.blocks().setHeadOutlook(event.outlook());
+        core.blocks().setHeadEpochInfo(event.epochInfo());
         if (view >= views.current()) {
             certifier.enter(view + 1);
         }

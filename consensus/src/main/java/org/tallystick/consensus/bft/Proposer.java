@@ -175,7 +175,7 @@ final class Proposer {
         if (needless) {
             return; // the block to be finished became final meanwhile
         }
-        core.blocks().offerBuilt(block, event.outlook().orElseThrow());
+        core.blocks().offerBuilt(block, event.epochInfo().orElseThrow());
         voter.propose(core.views().at(view), parent.view(), block);
     }
 }

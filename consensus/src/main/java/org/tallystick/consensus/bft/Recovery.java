@@ -21,7 +21,7 @@ final class Recovery {
         Certificate certificate = BftFinalityVerifier.read(core.codec(), start.certificate());
         Journal.Replay replay = core.journal().replay(start.journal());
         views.setHead(start.headHash(), head.height(), head.timestamp(), -1);
-        core.blocks().setHeadOutlook(start.outlook());
+        core.blocks().setHeadEpochInfo(start.epochInfo());
         if (head.height() == 0 || !head.engineFields().equals(core.committee().engineFields())) {
             views.setBase(head.height());
         }

@@ -14,7 +14,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
 final class Voter {
     private final Core core;
     private final ParentRule parents;
-    private BftMessageValidator intake;
+    private BftMessageValidator messageValidator;
 
     Voter(Core core, ParentRule parents) {
         this.core = core;
@@ -23,7 +23,7 @@ final class Voter {
 
     /** Sets the counter of own votes. */
     void countAt(BftMessageValidator counter) {
-        intake = counter;
+        messageValidator = counter;
     }
 
     /**
@@ -49,7 +49,7 @@ final class Voter {
         core.journal().write(slot.view(), List.of(vote, proposal));
         core.out().broadcast(List.of(vote), false);
         slot.setOwn(vote);
-        intake.count(vote);
+        messageValidator.count(vote);
     }
 
     /** The leader's own block: proposing it is its notarize vote. */
@@ -61,7 +61,7 @@ final class Voter {
         core.out().broadcast(List.of(proposal), false);
         slot.setOwn(vote);
         slot.setProposal(proposal, true);
-        intake.count(vote);
+        messageValidator.count(vote);
     }
 
     /**
@@ -83,7 +83,7 @@ final class Voter {
         if (core.readyTransactions() > 0) {
             core.out().emit(new Effect.RebroadcastPending()); // the leader may have lacked them
         }
-        intake.count(vote);
+        messageValidator.count(vote);
     }
 
     /**
@@ -137,7 +137,7 @@ final class Voter {
     /** Counts a finalize vote that has been journaled and sent. */
     void cast(ViewSlot slot, Vote vote) {
         slot.setOwn(vote);
-        intake.count(vote);
+        messageValidator.count(vote);
     }
 
     private boolean mayNotarize(ViewSlot slot) {

@@ -46,8 +46,8 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
     public void handle(EngineEvent event, Consumer<Effect> sink) {
         effects = sink;
         if (event instanceof EngineEvent.Finalized last
-                && last.outlook().config().epoch() > committee.epoch()) {
-            committee = new Committee(context.in(last.outlook().config()));
+                && last.epochInfo().config().epoch() > committee.epoch()) {
+            committee = new Committee(context.in(last.epochInfo().config()));
             codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
         }
         honest.handle(event, effect -> {

@@ -53,11 +53,11 @@ public final class BftSimEngine implements SimEngine {
     }
 
     @Override
-    public List<ByzantineBehaviour> villains() {
-        List<ByzantineBehaviour> villains = new ArrayList<>(SimEngine.super.villains());
-        villains.add(new Forging());
-        villains.add(new Replaying());
-        villains.add(new Equivocating());
-        return villains;
+    public List<ByzantineBehaviour> byzantine() {
+        List<ByzantineBehaviour> byzantine = new ArrayList<>(SimEngine.super.byzantine());
+        byzantine.add(new Forging());
+        byzantine.add(new Replaying());
+        byzantine.add(new Equivocating());
+        return byzantine;
     }
 }

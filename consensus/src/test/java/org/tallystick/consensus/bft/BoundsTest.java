@@ -151,9 +151,11 @@ class BoundsTest {
     void answersToQuestionsNeverAskedAreIgnored() {
         probe.handle(new EngineEvent.Verified(99, true));
         probe.handle(new EngineEvent.Built(
-                99, java.util.Optional.of(probe.block(3, genesis, 5)), java.util.Optional.of(probe.ledger.outlook())));
+                99,
+                java.util.Optional.of(probe.block(3, genesis, 5)),
+                java.util.Optional.of(probe.ledger.epochInfo())));
         probe.handle(new EngineEvent.Checked(
-                genesis.hash(), new org.tallystick.spi.consensus.CheckResult.Valid(probe.ledger.outlook())));
+                genesis.hash(), new org.tallystick.spi.consensus.CheckResult.Valid(probe.ledger.epochInfo())));
         assertThat(probe.sent()).isEmpty();
     }
 }

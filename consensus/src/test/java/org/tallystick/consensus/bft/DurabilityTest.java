@@ -163,7 +163,7 @@ class DurabilityTest {
         probe.ledger.check(block, true, probe.now);
         probe.ledger.finish(block.hash(), probe.codec.encode(probe.certificate(Probe.finalize(6, block), 0, 1, 2)));
         probe.handle(new EngineEvent.Finalized(
-                block.header(), block.hash(), probe.ledger.headCertificate(), probe.ledger.outlook()));
+                block.header(), block.hash(), probe.ledger.headCertificate(), probe.ledger.epochInfo()));
         assertThat(probe.status().view()).isEqualTo(7);
         assertThat(probe.timers).isEmpty();
     }

@@ -39,7 +39,7 @@ final class MiniLedger {
     private final Hash chainId;
     private final Bytes engineFields;
     private final PublicKey proposer;
-    private final EpochInfo outlook;
+    private final EpochInfo epochInfo;
     private final TreeMap<Long, Final> chain = new TreeMap<>();
     private final Set<Long> finalTransactions = new LinkedHashSet<>();
     private final Map<Hash, ProposedBlock> valid = new HashMap<>();
@@ -51,15 +51,15 @@ final class MiniLedger {
         this.proposer = proposer;
         Validator one = new Validator(
                 "v", proposer, new NodeId(MockSigner.numbered(9_999).publicKey()));
-        outlook = new EpochInfo(new LedgerConfig(new ValidatorSet(epoch, List.of(one)), Parameters.DEFAULT), 0);
+        epochInfo = new EpochInfo(new LedgerConfig(new ValidatorSet(epoch, List.of(one)), Parameters.DEFAULT), 0);
         ProposedBlock genesis = block(
                 0, Hash.ZERO, 1_000, List.of(), Hash.ZERO, new PublicKey(proposer.scheme(), Bytes.wrap(new byte[32])));
         chain.put(0L, new Final(genesis, Bytes.EMPTY));
     }
 
     /** What follows every block here: more of the same. */
-    EpochInfo outlook() {
-        return outlook;
+    EpochInfo epochInfo() {
+        return epochInfo;
     }
 
     ProposedBlock head() {
@@ -139,7 +139,7 @@ final class MiniLedger {
             return new CheckResult.Untimely(header.timestamp() - now - 5_000);
         }
         valid.put(block.hash(), block);
-        return new CheckResult.Valid(outlook);
+        return new CheckResult.Valid(epochInfo);
     }
 
     /** Appends a valid block and its ancestors; false when it is final already. */

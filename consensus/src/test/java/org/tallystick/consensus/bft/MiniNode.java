@@ -86,7 +86,7 @@ final class MiniNode {
                 ledger.headCertificate(),
                 List.copyOf(journal),
                 reportedWork,
-                ledger.outlook()));
+                ledger.epochInfo()));
     }
 
     /** Everything that is not on disk is gone, a write under way included. */
@@ -196,7 +196,7 @@ final class MiniNode {
         } else if (effect instanceof Effect.Build build) {
             later(cluster.workDelay(), () -> {
                 Optional<ProposedBlock> built = ledger.build(build.parent(), build.evenIfEmpty(), cluster.now(index));
-                handle(new EngineEvent.Built(build.request(), built, built.map(block -> ledger.outlook())));
+                handle(new EngineEvent.Built(build.request(), built, built.map(block -> ledger.epochInfo())));
             });
         } else if (effect instanceof Effect.Check check) {
             later(
@@ -236,7 +236,7 @@ final class MiniNode {
     private void becameFinal() {
         cluster.becameFinal(index);
         handle(new EngineEvent.Finalized(
-                ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.outlook()));
+                ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.epochInfo()));
         reportWork();
     }
 

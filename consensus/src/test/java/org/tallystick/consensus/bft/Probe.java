@@ -129,7 +129,7 @@ final class Probe {
                 ledger.headCertificate(),
                 List.copyOf(journal),
                 ledger.held().size(),
-                ledger.outlook()));
+                ledger.epochInfo()));
     }
 
     void restart() {
@@ -184,13 +184,13 @@ final class Probe {
 
     EngineEvent.Built answer(Effect.Build build) {
         Optional<ProposedBlock> built = ledger.build(build.parent(), build.evenIfEmpty(), now);
-        return new EngineEvent.Built(build.request(), built, built.map(block -> ledger.outlook()));
+        return new EngineEvent.Built(build.request(), built, built.map(block -> ledger.epochInfo()));
     }
 
     void finish(Effect.Finalize done) {
         if (ledger.finish(done.block(), done.certificate())) {
             answers.add(new EngineEvent.Finalized(
-                    ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.outlook()));
+                    ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.epochInfo()));
             answers.add(new EngineEvent.PendingTransactions(ledger.held().size()));
         }
     }

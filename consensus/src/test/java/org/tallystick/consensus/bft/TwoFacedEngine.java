@@ -54,7 +54,7 @@ public final class TwoFacedEngine implements ConsensusEngine {
             @Override
             public void handle(EngineEvent event, Consumer<Effect> effects) {
                 if (event instanceof EngineEvent.Finalized finalized) {
-                    committee = new Committee(context.in(finalized.outlook().config()));
+                    committee = new Committee(context.in(finalized.epochInfo().config()));
                     codec = codecOf(committee);
                 }
                 EngineEvent told = censor(event, codec, committee.self());
@@ -91,7 +91,7 @@ public final class TwoFacedEngine implements ConsensusEngine {
             }
         }
         if (event instanceof EngineEvent.Finalized finalized) {
-            return new EngineEvent.Finalized(finalized.head(), finalized.hash(), Bytes.EMPTY, finalized.outlook());
+            return new EngineEvent.Finalized(finalized.head(), finalized.hash(), Bytes.EMPTY, finalized.epochInfo());
         }
         if (event instanceof EngineEvent.Start start) {
             return new EngineEvent.Start(
@@ -100,7 +100,7 @@ public final class TwoFacedEngine implements ConsensusEngine {
                     Bytes.EMPTY,
                     start.journal(),
                     start.readyTransactions(),
-                    start.outlook());
+                    start.epochInfo());
         }
         return event;
     }

@@ -157,7 +157,7 @@ class VotingRulesTest {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.receive(1, probe.proposal(1, 0, block));
         assertThat(probe.votes(VoteKind.NOTARIZE)).isEmpty();
-        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Valid(probe.ledger.outlook())));
+        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Valid(probe.ledger.epochInfo())));
         assertThat(probe.votes(VoteKind.NOTARIZE)).hasSize(1);
     }
 
@@ -393,7 +393,7 @@ class VotingRulesTest {
         probe.relay(0, probe.proposal(1, 0, spoilt(block, 1)));
         probe.receive(1, probe.proposal(1, 0, block));
         probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Invalid("another body")));
-        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Valid(probe.ledger.outlook())));
+        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Valid(probe.ledger.epochInfo())));
         assertThat(probe.effects(Effect.Check.class))
                 .extracting(check -> check.block().body())
                 .containsExactly(Bytes.utf8("12345671"), block.body());

@@ -222,7 +222,7 @@ class PoaProtocolTest {
         assertThat(probe.timers).doesNotContainKey(SEAL);
         probe.handle(new EngineEvent.PeerConnected(ForkProbe.node(2)));
         assertThat(probe.emitted(Effect.Send.class)).hasSize(2); // where it stands, and its block
-        probe.handle(new EngineEvent.Checked(own.hash(), new CheckResult.Valid(ForkProbe.OUTLOOK)));
+        probe.handle(new EngineEvent.Checked(own.hash(), new CheckResult.Valid(ForkProbe.EPOCH_INFO)));
         assertThat(probe.status().view()).isEqualTo(1);
     }
 
@@ -265,7 +265,7 @@ class PoaProtocolTest {
         assertThat(probe.emitted(Effect.Check.class))
                 .as("what is passed on is tried once")
                 .hasSize(1);
-        probe.checks = check -> new CheckResult.Valid(ForkProbe.OUTLOOK);
+        probe.checks = check -> new CheckResult.Valid(ForkProbe.EPOCH_INFO);
         probe.deliver(2, one);
         assertThat(probe.status().view()).isEqualTo(1);
     }

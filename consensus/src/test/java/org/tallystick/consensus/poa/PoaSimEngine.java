@@ -60,7 +60,7 @@ public final class PoaSimEngine implements SimEngine {
     }
 
     @Override
-    public List<ByzantineBehaviour> villains() {
+    public List<ByzantineBehaviour> byzantine() {
         return List.of(new Silent());
     }
 

@@ -100,7 +100,7 @@ public final class PowSimEngine implements SimEngine {
     }
 
     @Override
-    public List<ByzantineBehaviour> villains() {
+    public List<ByzantineBehaviour> byzantine() {
         return List.of(new Silent(), new Withholding(), new PrivateMining());
     }
 

@@ -54,11 +54,11 @@ final class SteadyLoad implements AutoCloseable {
             return;
         }
         Ledger node = anyNode.get();
-        ContractCodec records = node.state().codec(call.getClass());
+        ContractCodec codec = node.state().codec(call.getClass());
         Transaction body = Transaction.builder(node.chainId(), AccountCodec.idOf(key.publicKey()))
                 .place(place.lane(), place.sequence())
                 .validUntil(Instant.now().plusSeconds(60))
-                .call(records.id(), records.encode(call))
+                .call(codec.id(), codec.encode(call))
                 .build();
         submit(TransactionCodec.sign(body, List.of(key)));
     }

@@ -42,7 +42,7 @@ final class ListenerRunner implements Runnable {
     private final Optional<ListenerMethod> reset;
     private final Class<?> type;
     private final boolean wantsFinalEvent;
-    private final ContractCodec records;
+    private final ContractCodec codec;
     private long pauseSeconds = 1;
     private Cursor cursor;
 
@@ -65,7 +65,7 @@ final class ListenerRunner implements Runnable {
         this.surroundings = surroundings;
         this.ledger = surroundings.ledger();
         this.positions = surroundings.positions();
-        this.records = ledger.state().codec(type);
+        this.codec = ledger.state().codec(type);
         this.method = new ListenerMethod(name, bean, declared, positions);
         this.reset = listener.reset().isEmpty()
                 ? Optional.empty()
@@ -239,10 +239,10 @@ final class ListenerRunner implements Runnable {
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
                 Position at = new Position(block.height(), index++, Optional.of(block.hash()));
-                if (event.contract().equals(records.id())
+                if (event.contract().equals(codec.id())
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {
-                    Event typed = records.event(event);
+                    Event typed = codec.event(event);
                     Object argument = wantsFinalEvent ? new FinalEvent<>(typed, at, receipt) : typed;
                     if (!advance(
                             new Cursor(at.next(), block.timestamp(), Optional.empty()),

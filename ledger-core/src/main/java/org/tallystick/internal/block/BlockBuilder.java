@@ -68,7 +68,7 @@ public record BlockBuilder(
      *     of the parent's next block
      */
     public Optional<BlockState> build(BlockState parent, long now, Bytes engineFields, boolean evenIfEmpty) {
-        LedgerConfig config = parent.outlook().config();
+        LedgerConfig config = parent.epochInfo().config();
         Optional<PublicKey> proposer = proposer(config.validators());
         if (proposer.isEmpty()) {
             return Optional.empty();
@@ -100,7 +100,7 @@ public record BlockBuilder(
                 executed.tree().root(),
                 parent.history().root(),
                 parent.header().nextConfigHash(),
-                parent.configHashOf(executed.outlook()),
+                parent.configHashOf(executed.epochInfo()),
                 engineFields);
         return Optional.of(new BlockState(
                 parent, header, HeaderCodec.hash(header), BlockCodec.encodeBody(picked), picked, executed));
@@ -122,7 +122,7 @@ public record BlockBuilder(
                 contracts.executing(parent),
                 parent,
                 Math.max(now, parent.header().timestamp() + 1));
-        pick(execution, parent.outlook().config().parameters(), MAX_TRIAL_MS, lanes, ANY_LEAD);
+        pick(execution, parent.epochInfo().config().parameters(), MAX_TRIAL_MS, lanes, ANY_LEAD);
     }
 
     /** Executes what fits, and leaves out what this node cannot execute; the first of all takes its time. */

@@ -54,7 +54,7 @@ public final class BlockCommitter {
     private final BlockTree tree;
     private final Mempool mempool;
     private final PendingSubmissions submissions;
-    private final TransactionAdmission intake;
+    private final TransactionAdmission admission;
     private final Consumer<EngineEvent> engine;
     private final DurationMeter commits;
     private final List<Consumer<Step>> listeners = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class BlockCommitter {
             BlockTree tree,
             Mempool mempool,
             PendingSubmissions submissions,
-            TransactionAdmission intake,
+            TransactionAdmission admission,
             Consumer<EngineEvent> engine,
             DurationMeter commits) {
         this.commits = commits;
@@ -73,7 +73,7 @@ public final class BlockCommitter {
         this.tree = tree;
         this.mempool = mempool;
         this.submissions = submissions;
-        this.intake = intake;
+        this.admission = admission;
         this.engine = engine;
     }
 
@@ -99,12 +99,12 @@ public final class BlockCommitter {
                                 "its sequence number was used in blocks that this node has skipped; a node that keeps"
                                         + " them can tell whether by this transaction")));
         mempool.dropExpired(head.header().timestamp()).forEach(this::drop);
-        intake.dropUnfit(); // epochs may have ended meanwhile
+        admission.dropUnfit(); // epochs may have ended meanwhile
         mempool.dropForeign(account -> true, head).forEach(this::drop);
-        intake.dropOverQuota(List.of());
-        tree.prune(head).forEach(given -> intake.takeBack(given.transactions()));
-        intake.tellWork();
-        engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), snapshot.certificate(), head.outlook()));
+        admission.dropOverQuota(List.of());
+        tree.prune(head).forEach(given -> admission.takeBack(given.transactions()));
+        admission.tellWork();
+        engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), snapshot.certificate(), head.epochInfo()));
         installed.forEach(Runnable::run);
     }
 
@@ -134,20 +134,20 @@ public final class BlockCommitter {
                 .toList();
         BlockHeader last = step.last().header();
         mempool.becameFinal(included, last.timestamp()).forEach(this::drop);
-        intake.becameFinal(included.size());
+        admission.becameFinal(included.size());
         step.blocks().forEach(block -> block.receipts().forEach(submissions::complete));
-        tree.prune(step.last()).forEach(given -> intake.takeBack(given.transactions()));
+        tree.prune(step.last()).forEach(given -> admission.takeBack(given.transactions()));
         dropForeign(step);
         if (!last.configHash().equals(last.nextConfigHash())) { // an epoch has ended
-            intake.dropUnfit();
+            admission.dropUnfit();
         }
-        intake.dropOverQuota(included);
-        intake.tellWork(); // first, or the engine would ask for a block of what is final
+        admission.dropOverQuota(included);
+        admission.tellWork(); // first, or the engine would ask for a block of what is final
         engine.accept(new EngineEvent.Finalized(
                 step.last().header(),
                 step.last().hash(),
                 step.certificate(),
-                step.last().outlook()));
+                step.last().epochInfo()));
         listeners.forEach(listener -> listener.accept(step));
     }
 

@@ -44,7 +44,7 @@ public final class BlockProcessor {
 
     private final LedgerClock clock;
     private final LedgerThread ledgerThread;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final BlockTree tree;
     private final Mempool mempool;
     private final BlockValidator checks;
@@ -61,7 +61,7 @@ public final class BlockProcessor {
     public BlockProcessor(
             LedgerClock clock,
             LedgerThread ledgerThread,
-            NodeLifecycle lifeCycle,
+            NodeLifecycle lifecycle,
             BlockTree tree,
             Mempool mempool,
             BlockValidator checks,
@@ -74,7 +74,7 @@ public final class BlockProcessor {
         this.executions = executions;
         this.clock = clock;
         this.ledgerThread = ledgerThread;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.tree = tree;
         this.mempool = mempool;
         this.checks = checks;
@@ -120,7 +120,7 @@ public final class BlockProcessor {
             done.accept(new EngineEvent.Built(
                     wanted.request(),
                     built.map(state -> new ProposedBlock(state.header(), state.hash(), state.body())),
-                    built.map(BlockState::outlook)));
+                    built.map(BlockState::epochInfo)));
         });
     }
 
@@ -166,7 +166,7 @@ public final class BlockProcessor {
     public void requireVersions(BlockState block) {
         checks.contracts()
                 .missingAfter(block)
-                .ifPresent(missing -> lifeCycle.fail(new Failure.VersionMissing(missing)));
+                .ifPresent(missing -> lifecycle.fail(new Failure.VersionMissing(missing)));
     }
 
     private void check(ProposedBlock block, boolean certified, Executor turn, Consumer<CheckResult> done) {
@@ -183,7 +183,7 @@ public final class BlockProcessor {
                 done.accept(new CheckResult.UnknownParent());
                 return;
             }
-            LedgerConfig config = parent.get().outlook().config();
+            LedgerConfig config = parent.get().epochInfo().config();
             Optional<String> breach = rules.apply(config.parameters())
                     .violation(config.validators(), parent.get().header(), block.header(), block.hash());
             if (breach.isPresent()) {
@@ -271,10 +271,10 @@ public final class BlockProcessor {
             done.accept(timely(good.state(), certified));
         } else if (verdict instanceof Verdict.OtherOutcome other) {
             if (certified) {
-                lifeCycle.fail(
+                lifecycle.fail(
                         new Failure.Diverged(block.header().height(), other.what(), other.stated(), other.computed()));
             }
-            ValidatorSet validators = parent.get().outlook().config().validators();
+            ValidatorSet validators = parent.get().epochInfo().config().validators();
             validators
                     .indexOf(block.header().proposer())
                     .ifPresent(proposer -> diverged = Optional.of(new DivergedResults(
@@ -283,7 +283,7 @@ public final class BlockProcessor {
                     other.what() + " is stated as " + other.stated() + ", computed as " + other.computed()));
         } else if (verdict instanceof Verdict.ContractError error) {
             if (certified) { // else who made this block could stop every node with it
-                lifeCycle.fail(new Failure.ContractError(error.reason()));
+                lifecycle.fail(new Failure.ContractError(error.reason()));
             }
             done.accept(new CheckResult.Invalid(error.reason()));
         } else if (verdict instanceof Verdict.Bad bad) {
@@ -297,7 +297,7 @@ public final class BlockProcessor {
             Hash here = tree.find(block.header().parent())
                     .map(parent -> parent.tree().root())
                     .orElse(Hash.ZERO);
-            lifeCycle.fail(new Failure.Diverged(
+            lifecycle.fail(new Failure.Diverged(
                     block.header().height(),
                     "validity (" + reason + "); state root",
                     block.header().stateRoot(),
@@ -311,6 +311,6 @@ public final class BlockProcessor {
                 .map(parent -> parent.header().timestamp())
                 .orElse(0L);
         long early = clock.tooEarly(state.header(), parentTime, certified);
-        return early <= 0 ? new CheckResult.Valid(state.outlook()) : new CheckResult.Untimely(early);
+        return early <= 0 ? new CheckResult.Valid(state.epochInfo()) : new CheckResult.Untimely(early);
     }
 }

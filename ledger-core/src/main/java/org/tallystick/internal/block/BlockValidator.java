@@ -55,7 +55,7 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
     /** Checks all but signatures and execution; {@code held} gives transactions that are held here, by leaf hash. */
     public Form checkForm(
             ProposedBlock block, BlockState parent, Function<List<Hash>, Map<Hash, EncodedTransaction>> held) {
-        Parameters parameters = parent.outlook().config().parameters();
+        Parameters parameters = parent.epochInfo().config().parameters();
         Optional<String> bad = checkHeader(block, parent.header(), parameters);
         if (bad.isPresent()) {
             return new Form.Bad(bad.get());
@@ -82,7 +82,7 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
 
     /** The same for a block that was read ahead, with what {@link #transactionsOf} gave for this very body. */
     public Form checkForm(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions) {
-        Parameters parameters = parent.outlook().config().parameters();
+        Parameters parameters = parent.epochInfo().config().parameters();
         Optional<String> bad = checkHeader(block, parent.header(), parameters)
                 .or(() -> checkTransactions(block, parameters, transactions));
         return bad.<Form>map(Form.Bad::new).orElseGet(() -> new Form.Read(transactions, transactions));
@@ -170,7 +170,7 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
         if (!stateRoot.equals(header.stateRoot())) {
             return new Verdict.OtherOutcome("state root", header.stateRoot(), stateRoot);
         }
-        Hash nextConfig = parent.configHashOf(executed.outlook());
+        Hash nextConfig = parent.configHashOf(executed.epochInfo());
         if (!nextConfig.equals(header.nextConfigHash())) {
             return new Verdict.OtherOutcome("next configuration", header.nextConfigHash(), nextConfig);
         }

@@ -26,7 +26,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  */
 public final class CertifiedBlockImporter implements BlockImporter {
     private final FinalChain chain;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final BlockProcessor worker;
     private final BlockCommitter finalizer;
     private final GovernanceRecovery recoverer;
@@ -48,14 +48,14 @@ public final class CertifiedBlockImporter implements BlockImporter {
 
     public CertifiedBlockImporter(
             FinalChain chain,
-            NodeLifecycle lifeCycle,
+            NodeLifecycle lifecycle,
             BlockProcessor worker,
             LedgerThread thread,
             BlockCommitter finalizer,
             GovernanceRecovery recoverer) {
         this.thread = thread;
         this.chain = chain;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.worker = worker;
         this.finalizer = finalizer;
         this.recoverer = recoverer;
@@ -117,7 +117,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
             execute(part, index + 1);
         } else if (block.header().height() == head.height() + 1
                 && !block.header().parent().equals(head.hash())) {
-            lifeCycle.fail(new Failure.Diverged(
+            lifecycle.fail(new Failure.Diverged(
                     head.height(), "final block", block.header().parent(), head.hash()));
             end(part, new Result.Bad("another block is final here"));
         } else {

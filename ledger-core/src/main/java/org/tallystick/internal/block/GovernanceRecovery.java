@@ -75,7 +75,7 @@ public record GovernanceRecovery(
         RecoveryNotice recovery = RecoveryNotice.of(
                 head.header().chainId(),
                 certificate,
-                head.outlook().config().governance().orElseThrow());
+                head.epochInfo().config().governance().orElseThrow());
         if (!isAccepted.test(recovery)) {
             return Optional.of("the operator has not accepted recovery " + recovery.id());
         }

@@ -149,15 +149,15 @@ public final class FinalChain {
             throw new MalformedException("the state has root " + tree.root() + ", but the last block, " + height
                     + ", has " + header.stateRoot());
         }
-        EpochInfo outlook = EpochConfigResolver.at(genesis, height, state);
-        if (!ConfigCodec.hash(outlook.config()).equals(header.nextConfigHash())) {
+        EpochInfo epochInfo = EpochConfigResolver.at(genesis, height, state);
+        if (!ConfigCodec.hash(epochInfo.config()).equals(header.nextConfigHash())) {
             throw new MalformedException(
                     "the state's validators and parameters are not those that block " + height + " announces");
         }
         Versions versions = genesis.lists(RegistryContract.ID)
                 ? RegistryState.versions(state.of(RegistryContract.ID))
                 : Versions.NONE;
-        return new BlockState(header, HeaderCodec.hash(header), tree, history, state, outlook, versions, hashes::at);
+        return new BlockState(header, HeaderCodec.hash(header), tree, history, state, epochInfo, versions, hashes::at);
     }
 
     /**
@@ -254,7 +254,7 @@ public final class FinalChain {
     /** The last block of an epoch brings the configuration of the next, which is kept for later queries. */
     private static void putConfig(WriteBatch batch, BlockState block) {
         if (!block.header().configHash().equals(block.header().nextConfigHash())) {
-            LedgerConfig next = block.outlook().config();
+            LedgerConfig next = block.epochInfo().config();
             EpochSteps.note(batch, block.header(), next);
             batch.put(
                     ColumnFamily.META,
@@ -320,7 +320,7 @@ public final class FinalChain {
     }
 
     public BlockRecords records(BlockRecords.Judge judge) {
-        return new BlockRecords(store, genesis, () -> head.outlook().config(), judge);
+        return new BlockRecords(store, genesis, () -> head.epochInfo().config(), judge);
     }
 
     /**

@@ -58,7 +58,7 @@ public final class RecoveryBlock {
             Consumer<LedgerConfig> requirement,
             SignatureVerifier verifier) {
         RecoveryStatement statement = certificate.statement();
-        LedgerConfig now = head.outlook().config();
+        LedgerConfig now = head.epochInfo().config();
         if (now.governance().isEmpty()) {
             return Optional.of("this ledger has no governors, so it cannot be recovered");
         }
@@ -111,7 +111,7 @@ public final class RecoveryBlock {
         GenesisState.put(
                 changes,
                 GovernanceContract.ID,
-                GovernanceState.of(parent.outlook().config(), change));
+                GovernanceState.of(parent.epochInfo().config(), change));
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
                 Map.copyOf(changes),

@@ -44,6 +44,6 @@ public final class RecoveryConsent {
                 .filter(recovery -> !accepted.contains(recovery.id()))
                 .filter(recovery -> recovery.statement().height() >= head.height())
                 .filter(recovery -> recovery.statement().config().epoch()
-                        > head.outlook().config().epoch());
+                        > head.epochInfo().config().epoch());
     }
 }

@@ -31,7 +31,7 @@ public final class ConsensusDriver {
     private final ConsensusProtocol protocol;
     private final NodeRuntime runtime;
     private final Executor thread;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final Map<Integer, NodeRuntime.Scheduled> timers = new HashMap<>(); // on the thread
     private final Map<Integer, Long> timerSerial = new HashMap<>(); // on the thread
     private final Queue<EngineEvent> answers = new ArrayDeque<>(); // on the thread
@@ -45,11 +45,11 @@ public final class ConsensusDriver {
     private volatile EngineStatus status;
     private volatile boolean started;
 
-    public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifeCycle) {
+    public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifecycle) {
         this.protocol = protocol;
         this.runtime = runtime;
         this.thread = runtime.serial("consensus");
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.status = protocol.status();
     }
 
@@ -139,14 +139,14 @@ public final class ConsensusDriver {
     }
 
     private void handleOne(EngineEvent event) {
-        if (!lifeCycle.isAlive()) {
+        if (!lifecycle.isAlive()) {
             return;
         }
         List<Effect> ordered = new ArrayList<>();
         try {
             protocol.handle(event, effect -> dispatch(effect, ordered));
         } catch (RuntimeException e) {
-            lifeCycle.fail(e);
+            lifecycle.fail(e);
             return;
         }
         if (started && status.role() == EngineStatus.Role.CONFIRMING) {

@@ -18,7 +18,7 @@ public record ConsensusMessageReceiver(
         FinalChain chain,
         CompactSender sender,
         CompactReceiver receiver,
-        PeerNetwork outlet,
+        PeerNetwork peerNetwork,
         Consumer<EngineEvent.Received> engine) {
 
     public void received(NodeId from, byte[] payload) {
@@ -30,12 +30,12 @@ public record ConsensusMessageReceiver(
                 case WANT -> {
                     if (isValidator(from)) {
                         sender.wanted(from, payload)
-                                .ifPresent(answer -> outlet.send(from, MessageKind.CONSENSUS, answer));
+                                .ifPresent(answer -> peerNetwork.send(from, MessageKind.CONSENSUS, answer));
                     }
                 }
             }
         } catch (MalformedException e) {
-            outlet.penalize(from, "malformed consensus message: " + e.getMessage());
+            peerNetwork.penalize(from, "malformed consensus message: " + e.getMessage());
         }
     }
 
@@ -59,7 +59,7 @@ public record ConsensusMessageReceiver(
     }
 
     private boolean isValidator(NodeId node) {
-        return chain.head().outlook().config().validators().validators().stream()
+        return chain.head().epochInfo().config().validators().validators().stream()
                 .anyMatch(validator -> validator.node().equals(node));
     }
 }

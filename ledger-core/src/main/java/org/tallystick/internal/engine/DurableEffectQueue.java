@@ -24,7 +24,7 @@ public final class DurableEffectQueue {
     private final Executor thread;
     private final BooleanSupplier isQuiet;
     private final Consumer<Effect> visible;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final LongSupplier nanoTime;
     private final Deque<Effect> waiting = new ArrayDeque<>(); // guarded by this
     private boolean busy; // guarded by this
@@ -41,13 +41,13 @@ public final class DurableEffectQueue {
             Executor thread,
             BooleanSupplier isQuiet,
             Consumer<Effect> visible,
-            NodeLifecycle lifeCycle,
+            NodeLifecycle lifecycle,
             LongSupplier nanoTime) {
         this.journal = journal;
         this.thread = thread;
         this.isQuiet = isQuiet;
         this.visible = visible;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.nanoTime = nanoTime;
     }
 
@@ -82,12 +82,12 @@ public final class DurableEffectQueue {
         try {
             for (List<Effect> batch = take(); !batch.isEmpty(); batch = take()) {
                 persist(batch);
-                if (lifeCycle.isAlive()) {
+                if (lifecycle.isAlive()) {
                     batch.stream().filter(effect -> !isForJournal(effect)).forEach(visible);
                 }
             }
         } catch (RuntimeException e) {
-            lifeCycle.fail(e); // what was not synced stays unsaid, as the outbox stays busy for ever
+            lifecycle.fail(e); // what was not synced stays unsaid, as the outbox stays busy for ever
         }
     }
 

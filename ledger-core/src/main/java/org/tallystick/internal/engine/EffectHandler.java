@@ -21,13 +21,13 @@ import org.tallystick.spi.transport.PeerInfo;
 /** Executes an engine's effects. */
 public record EffectHandler(
         SignatureVerifier verifier,
-        PeerNetwork outlet,
+        PeerNetwork peerNetwork,
         CompactSender compactor,
         ConsensusDriver driver,
         BlockProcessor worker,
         BlockCommitter finalizer,
         ChainSynchronizer syncer,
-        TransactionAdmission intake,
+        TransactionAdmission admission,
         TransactionBroadcaster spreader,
         ParallelSignatureVerifier signatures,
         EvidencePool evidence,
@@ -37,7 +37,7 @@ public record EffectHandler(
     /** Effects from the {@link DurableEffectQueue}, in order. */
     public void ordered(Effect effect) {
         if (effect instanceof Effect.Send send) {
-            outlet.send(send.to(), MessageKind.CONSENSUS, CompactSender.whole(send.message()));
+            peerNetwork.send(send.to(), MessageKind.CONSENSUS, CompactSender.whole(send.message()));
         } else if (effect instanceof Effect.Broadcast broadcast) {
             broadcast(broadcast);
         } else if (effect instanceof Effect.Finalize decided) {
@@ -68,9 +68,9 @@ public record EffectHandler(
         byte[] whole = CompactSender.whole(broadcast.message());
         Set<NodeId> connected = compact.isEmpty()
                 ? Set.of()
-                : outlet.peers().stream().map(PeerInfo::id).collect(Collectors.toSet());
+                : peerNetwork.peers().stream().map(PeerInfo::id).collect(Collectors.toSet());
         for (NodeId node : spreader.otherValidators()) {
-            outlet.send(node, MessageKind.CONSENSUS, connected.contains(node) ? compact.get() : whole);
+            peerNetwork.send(node, MessageKind.CONSENSUS, connected.contains(node) ? compact.get() : whole);
         }
     }
 
@@ -86,14 +86,14 @@ public record EffectHandler(
         } else if (effect instanceof Effect.Build build) {
             worker.build(build, driver::post);
         } else if (effect instanceof Effect.DiscardBlock given) {
-            worker.abandon(given.block(), intake::takeBack);
+            worker.abandon(given.block(), admission::takeBack);
         } else if (effect instanceof Effect.Compute compute) {
             parallel.execute(() -> driver.post(
                     new EngineEvent.Computed(compute.request(), compute.work().get())));
         } else if (effect instanceof Effect.CatchUp catchUp) {
             syncer.catchUp(catchUp.from(), catchUp.height());
         } else if (effect instanceof Effect.RebroadcastPending) {
-            intake.spreadHeld(spreader.otherValidators());
+            admission.spreadHeld(spreader.otherValidators());
         } else if (effect instanceof Effect.SetNextLeaders route) {
             spreader.route(route.leaders());
         } else if (effect instanceof Effect.ReportEquivocation accuse) {

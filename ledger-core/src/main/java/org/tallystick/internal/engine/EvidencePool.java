@@ -57,8 +57,8 @@ public final class EvidencePool {
     private final LedgerStore store;
     private final EvidenceVerifier judge;
     private final SignatureVerifier signatures;
-    private final PeerNetwork outlet;
-    private final NodeLifecycle lifeCycle;
+    private final PeerNetwork peerNetwork;
+    private final NodeLifecycle lifecycle;
     private final Executor thread;
     private final PeerTaskQueue waiting; // gossip is not reliable, and others have what is dropped too
     private final Map<Hash, Evidence> kept = new LinkedHashMap<>(); // guarded by itself; oldest first
@@ -70,8 +70,8 @@ public final class EvidencePool {
             LedgerStore store,
             EvidenceVerifier judge,
             SignatureVerifier signatures,
-            PeerNetwork outlet,
-            NodeLifecycle lifeCycle,
+            PeerNetwork peerNetwork,
+            NodeLifecycle lifecycle,
             NodeRuntime runtime) {
         this.genesis = genesis;
         this.chainId = GenesisCodec.chainId(genesis);
@@ -79,8 +79,8 @@ public final class EvidencePool {
         this.store = store;
         this.judge = judge;
         this.signatures = signatures;
-        this.outlet = outlet;
-        this.lifeCycle = lifeCycle;
+        this.peerNetwork = peerNetwork;
+        this.lifecycle = lifecycle;
         this.thread = runtime.serial("evidence");
         this.waiting = PeerTaskQueue.ofMessages(thread, MAX_WAITING, MAX_WAITING);
         load();
@@ -147,14 +147,14 @@ public final class EvidencePool {
         try {
             evidence = EvidenceCodec.decode(Bytes.wrap(payload));
         } catch (MalformedException e) {
-            outlet.penalize(from, "malformed evidence: " + e.getMessage());
+            peerNetwork.penalize(from, "malformed evidence: " + e.getMessage());
             return;
         }
         Hash id = EvidenceCodec.id(Bytes.wrap(payload));
         if (!id.equals(claimedId)
                 || !evidence.chainId().equals(chainId)
                 || !evidence.engine().equals(genesis.engine())) {
-            outlet.penalize(from, "evidence with a wrong id, or of another ledger");
+            peerNetwork.penalize(from, "evidence with a wrong id, or of another ledger");
             return;
         }
         Optional<LedgerConfig> config = config(evidence.epoch());
@@ -164,7 +164,7 @@ public final class EvidencePool {
         if (isProof(evidence)) {
             keep(evidence);
         } else {
-            outlet.penalize(from, "invalid evidence");
+            peerNetwork.penalize(from, "invalid evidence");
         }
     }
 
@@ -211,7 +211,7 @@ public final class EvidencePool {
     private void keep(Evidence evidence) {
         Bytes encoded = EvidenceCodec.encode(evidence);
         Hash id = EvidenceCodec.id(encoded);
-        if (!lifeCycle.isAlive() || !wants(id) || !hasRoom(evidence)) {
+        if (!lifecycle.isAlive() || !wants(id) || !hasRoom(evidence)) {
             return;
         }
         Optional<Hash> given = superfluous();
@@ -220,13 +220,13 @@ public final class EvidencePool {
         try {
             store.commit(batch);
         } catch (RuntimeException e) {
-            lifeCycle.fail(e);
+            lifecycle.fail(e);
             return;
         }
         given.ifPresent(this::forget);
         remember(id, evidence);
         if (isProof(evidence)) { // else the engine has no judge, and peers would take it ill
-            outlet.publish(Topic.EVIDENCE, id, encoded.toArray());
+            peerNetwork.publish(Topic.EVIDENCE, id, encoded.toArray());
         }
     }
 
@@ -238,7 +238,7 @@ public final class EvidencePool {
         }
         for (Evidence evidence : all.subList(Math.max(0, all.size() - MAX_GREETING), all.size())) {
             Bytes encoded = EvidenceCodec.encode(evidence);
-            outlet.push(List.of(peer), Topic.EVIDENCE, EvidenceCodec.id(encoded), encoded.toArray());
+            peerNetwork.push(List.of(peer), Topic.EVIDENCE, EvidenceCodec.id(encoded), encoded.toArray());
         }
     }
 }

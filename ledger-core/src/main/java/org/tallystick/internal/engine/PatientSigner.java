@@ -13,7 +13,7 @@ import org.tallystick.model.PublicKey;
  * A voting key that may be out of reach for a time, as one in a device of the host. The engine waits for it as for a disk
  * that hangs, so the node does not vote meanwhile, and says so.
  */
-public record PatientSigner(Signer key, NodeLifecycle lifeCycle) implements Signer {
+public record PatientSigner(Signer key, NodeLifecycle lifecycle) implements Signer {
     private static final Logger LOG = LoggerFactory.getLogger(PatientSigner.class);
     private static final long PAUSE_MS = 500;
 
@@ -42,7 +42,7 @@ public record PatientSigner(Signer key, NodeLifecycle lifeCycle) implements Sign
         } catch (InterruptedException e) {
             throw reason;
         }
-        if (!lifeCycle.isAlive()) {
+        if (!lifecycle.isAlive()) {
             throw reason;
         }
     }

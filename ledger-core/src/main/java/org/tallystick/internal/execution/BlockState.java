@@ -35,14 +35,14 @@ public final class BlockState implements StateReads {
     private final StateTree tree;
     private final MerkleFrontier history;
     private final StateReads store;
-    private final EpochInfo outlook;
+    private final EpochInfo epochInfo;
     private final Versions versions;
     private final LongFunction<Hash> finalHashes;
     private volatile BlockState parent;
 
     /** The results of an execution. */
     public record Executed(
-            EncodedReceipts receipts, Map<HashedKey, Optional<Bytes>> changes, StateTree tree, EpochInfo outlook) {}
+            EncodedReceipts receipts, Map<HashedKey, Optional<Bytes>> changes, StateTree tree, EpochInfo epochInfo) {}
 
     /** A block executed on a parent. */
     public BlockState(
@@ -63,7 +63,7 @@ public final class BlockState implements StateReads {
         this.tree = executed.tree();
         this.history = parent.history.append(historyLeaf(hash));
         this.store = parent.store;
-        this.outlook = executed.outlook();
+        this.epochInfo = executed.epochInfo();
         this.versions = ReleaseActivation.versions(parent, changes);
         this.finalHashes = parent.finalHashes;
     }
@@ -75,7 +75,7 @@ public final class BlockState implements StateReads {
             StateTree tree,
             MerkleFrontier history,
             StateReads store,
-            EpochInfo outlook,
+            EpochInfo epochInfo,
             Versions versions,
             LongFunction<Hash> finalHashes) {
         this.header = header;
@@ -88,7 +88,7 @@ public final class BlockState implements StateReads {
         this.tree = tree;
         this.history = history;
         this.store = store;
-        this.outlook = outlook;
+        this.epochInfo = epochInfo;
         this.versions = versions;
         this.finalHashes = finalHashes;
     }
@@ -126,8 +126,8 @@ public final class BlockState implements StateReads {
     }
 
     /** The configuration of the next block, and whether the epoch is ending. */
-    public EpochInfo outlook() {
-        return outlook;
+    public EpochInfo epochInfo() {
+        return epochInfo;
     }
 
     /** The contracts that execute the next block, and those to come; the same object until they change. */
@@ -137,7 +137,7 @@ public final class BlockState implements StateReads {
 
     /** The hash of the configuration that follows a child of this block; mostly this block's own, then nothing is hashed. */
     public Hash configHashOf(EpochInfo next) {
-        boolean same = next.config().equals(outlook.config());
+        boolean same = next.config().equals(epochInfo.config());
         return same ? header.nextConfigHash() : ConfigCodec.hash(next.config());
     }
 

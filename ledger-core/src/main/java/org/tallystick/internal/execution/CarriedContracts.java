@@ -156,7 +156,7 @@ public final class CarriedContracts {
 
     /** What this node lacks to execute the block after one. */
     public Optional<MissingVersion> missingAfter(BlockState block) {
-        int protocol = block.outlook().config().parameters().protocol();
+        int protocol = block.epochInfo().config().parameters().protocol();
         Optional<Duration> now = Optional.of(Duration.ZERO);
         if (protocol > Parameters.MAX_PROTOCOL) {
             return Optional.of(missing(Release.PROTOCOL, protocol, block.height() + 1, now));

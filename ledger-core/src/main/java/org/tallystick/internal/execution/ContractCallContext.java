@@ -165,7 +165,7 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public LedgerConfig config() {
-        return parent.outlook().config();
+        return parent.epochInfo().config();
     }
 
     @Override

@@ -73,7 +73,7 @@ public final class Execution {
     private long changedBytes;
 
     public Execution(ContractSet contracts, BlockState parent, long timestamp) {
-        Parameters parameters = parent.outlook().config().parameters();
+        Parameters parameters = parent.epochInfo().config().parameters();
         this.contracts = contracts;
         this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
         this.payers = new Payers(() -> contracts, contracts.has(MembersContract.ID));
@@ -93,9 +93,9 @@ public final class Execution {
      * @throws org.tallystick.spi.storage.StorageException when the state cannot be read
      */
     public Optional<AccountValidator.Violation> add(EncodedTransaction transaction) {
-        if (parent.outlook().isEnding()) {
+        if (parent.epochInfo().isEnding()) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
-                    "the epoch ends with block " + parent.outlook().boundary() + "; until then blocks are empty"));
+                    "the epoch ends with block " + parent.epochInfo().boundary() + "; until then blocks are empty"));
         }
         if (used >= blockLimit) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
@@ -156,7 +156,7 @@ public final class Execution {
         receiptBytes += sizeOf(receipt);
         used = Math.addExact(used, receipt.resourcesUsed());
         if (!bill.quotas().isEmpty()) {
-            int validators = parent.outlook().config().validators().size();
+            int validators = parent.epochInfo().config().validators().size();
             long overhead = Bill.OVERHEAD + (receipt.index() == 0 ? Bill.ofBlock(validators) : 0);
             long bytes = transaction.size() + overhead + sizeOf(receipt) + written;
             long prepaid = succeeded && Payers.allowsObjection(body) ? Bill.ofObjection(validators) : 0;
@@ -194,7 +194,7 @@ public final class Execution {
                 .build();
         StateOverlay own = new StateOverlay(state);
         ResourceMeter meter =
-                new ResourceMeter(block.outlook().config().parameters().maxResourceLimit());
+                new ResourceMeter(block.epochInfo().config().parameters().maxResourceLimit());
         new ContractCallContext(
                         contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher())
                 .callAll(calls);
@@ -223,7 +223,7 @@ public final class Execution {
         Outcome outcome;
         try {
             meter.call(body.call().size());
-            if (parent.outlook().config().parameters().protocol() >= 2) {
+            if (parent.epochInfo().config().parameters().protocol() >= 2) {
                 for (int i = 1; i < signed.witnesses().size(); i++) {
                     meter.verification(0);
                 }
@@ -268,7 +268,7 @@ public final class Execution {
                 EncodedReceipts.of(receipts),
                 changes,
                 parent.tree().with(treeChanges(changes)),
-                EpochConfigResolver.after(parent.outlook(), height, block, contracts.has(GovernanceContract.ID)));
+                EpochConfigResolver.after(parent.epochInfo(), height, block, contracts.has(GovernanceContract.ID)));
     }
 
     /** In the order of the hashed keys, in which the tree and the store take them; so that they are sorted once. */

@@ -36,7 +36,7 @@ final class ReleaseActivation {
 
     static void apply(BlockState parent, StateOverlay block) {
         long next = parent.height() + 2;
-        LedgerConfig config = parent.outlook().config();
+        LedgerConfig config = parent.epochInfo().config();
         StateReader registry = block.of(RegistryContract.ID);
         for (Release release : versions(parent, block.changes()).coming()) {
             long since = release.isProtocol() ? next + 1 : next; // an empty block ends the epoch first

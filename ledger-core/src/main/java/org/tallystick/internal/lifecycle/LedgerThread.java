@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 public final class LedgerThread {
     private final Executor thread;
     private final Executor writer;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final Queue<Runnable> waiting = new ArrayDeque<>(); // on the thread
     private boolean writing; // on the thread
 
@@ -21,10 +21,10 @@ public final class LedgerThread {
      * @param thread one after another, in order
      * @param writer another such
      */
-    public LedgerThread(Executor thread, Executor writer, NodeLifecycle lifeCycle) {
+    public LedgerThread(Executor thread, Executor writer, NodeLifecycle lifecycle) {
         this.thread = thread;
         this.writer = writer;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
     }
 
     /** Runs a task while nothing is being written beside it. */
@@ -74,14 +74,14 @@ public final class LedgerThread {
     }
 
     private boolean guarded(Runnable task) {
-        if (!lifeCycle.isAlive()) {
+        if (!lifecycle.isAlive()) {
             return false;
         }
         try {
             task.run();
             return true;
         } catch (RuntimeException e) {
-            lifeCycle.fail(e);
+            lifecycle.fail(e);
             return false;
         }
     }

@@ -6,7 +6,7 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
 /** A view of the store for one who reads all of it, and is to end soon when the node does: then it throws CLOSED. */
-public record WhileAlive(StoreReader reader, NodeLifecycle lifeCycle) implements StoreReader {
+public record WhileAlive(StoreReader reader, NodeLifecycle lifecycle) implements StoreReader {
     @Override
     public byte[] get(ColumnFamily column, byte[] key) {
         requireAlive();
@@ -28,7 +28,7 @@ public record WhileAlive(StoreReader reader, NodeLifecycle lifeCycle) implements
     }
 
     private void requireAlive() {
-        if (!lifeCycle.isAlive()) {
+        if (!lifecycle.isAlive()) {
             throw new StorageException(StorageException.Kind.CLOSED, "the node is no longer running");
         }
     }

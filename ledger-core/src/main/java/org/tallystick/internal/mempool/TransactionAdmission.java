@@ -57,14 +57,14 @@ public final class TransactionAdmission {
     private final NodeId self;
     private final NodeRuntime runtime;
     private final LedgerClock clock;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final FinalChain chain;
     private final BlockTree tree;
     private final Mempool mempool;
     private final TransactionValidator checks;
     private final PendingSubmissions submissions;
     private final Consumer<Supplier<EngineEvent>> engine;
-    private final PeerNetwork outlet;
+    private final PeerNetwork peerNetwork;
     private final TransactionBroadcaster spreader;
     private final SignatureBatcher queue;
     private final LoadShedder gate;
@@ -85,14 +85,14 @@ public final class TransactionAdmission {
             NodeId self,
             NodeRuntime runtime,
             LedgerClock clock,
-            NodeLifecycle lifeCycle,
+            NodeLifecycle lifecycle,
             FinalChain chain,
             BlockTree tree,
             Mempool mempool,
             TransactionValidator checks,
             PendingSubmissions submissions,
             Consumer<Supplier<EngineEvent>> engine,
-            PeerNetwork outlet,
+            PeerNetwork peerNetwork,
             TransactionBroadcaster spreader,
             LoadShedder gate,
             Payers payers,
@@ -100,14 +100,14 @@ public final class TransactionAdmission {
         this.self = self;
         this.runtime = runtime;
         this.clock = clock;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.chain = chain;
         this.tree = tree;
         this.mempool = mempool;
         this.checks = checks;
         this.submissions = submissions;
         this.engine = engine;
-        this.outlet = outlet;
+        this.peerNetwork = peerNetwork;
         this.spreader = spreader;
         this.gate = gate;
         this.payers = payers;
@@ -118,8 +118,8 @@ public final class TransactionAdmission {
 
     /** Admits a transaction that the application relays for a client, or its own if {@code client} is empty. */
     public CompletableFuture<SubmitResult> submit(SignedTransaction signed, Optional<String> client) {
-        if (!(lifeCycle.phase() instanceof NodeLifecycle.Phase.Running)) {
-            return rejected(new Rejection(Reason.NOT_RUNNING, "the node is not running: " + lifeCycle.phase()));
+        if (!(lifecycle.phase() instanceof NodeLifecycle.Phase.Running)) {
+            return rejected(new Rejection(Reason.NOT_RUNNING, "the node is not running: " + lifecycle.phase()));
         }
         Payer payer;
         try {
@@ -170,7 +170,7 @@ public final class TransactionAdmission {
      * queue is never rejected: else one busy application could leave nothing to those of other nodes.
      */
     private boolean isTooMuch(Payer payer, AccountId sender, Object source) {
-        int validators = chain.head().outlook().config().validators().size();
+        int validators = chain.head().epochInfo().config().validators().size();
         if (payer.isReserved() || submissions.size() < LoadShedder.FEW / validators) {
             return false;
         }
@@ -237,7 +237,7 @@ public final class TransactionAdmission {
     /** A transaction came from a peer. Called from I/O threads. */
     public void offered(NodeId from, Hash claimedId, byte[] payload) {
         Object source = sourceOf(from);
-        if (lifeCycle.isAlive() && ofPeers.reserve(source, payload.length)) { // else the sender repeats it if necessary
+        if (lifecycle.isAlive() && ofPeers.reserve(source, payload.length)) { // else the sender repeats it if necessary
             queue.addForeign(source, foreign(from, source, claimedId, payload));
         }
     }
@@ -257,11 +257,11 @@ public final class TransactionAdmission {
         try {
             transaction = decoder.decode(Bytes.wrap(payload));
         } catch (MalformedException e) {
-            outlet.penalize(from, "malformed transaction: " + e.getMessage());
+            peerNetwork.penalize(from, "malformed transaction: " + e.getMessage());
             return Optional.empty();
         }
         if (!transaction.id().equals(claimedId)) {
-            outlet.penalize(from, "a transaction with a wrong id");
+            peerNetwork.penalize(from, "a transaction with a wrong id");
             return Optional.empty();
         }
         boolean wanted = mempool.find(claimedId).isEmpty()
@@ -323,7 +323,7 @@ public final class TransactionAdmission {
                 if (good) {
                     admitForeign(from, transaction);
                 } else {
-                    outlet.penalize(from, "a transaction with a bad signature");
+                    peerNetwork.penalize(from, "a transaction with a bad signature");
                 }
             }
 
@@ -359,12 +359,12 @@ public final class TransactionAdmission {
     /** Drops what was accepted in an earlier epoch, and does not fit the present parameters. On the ledger thread. */
     public void dropUnfit() {
         mempool.dropUnfit(this::stillFits).forEach(submissions::drop);
-        long lifetime = chain.head().outlook().config().parameters().maxTransactionLifetimeMs();
+        long lifetime = chain.head().epochInfo().config().parameters().maxTransactionLifetimeMs();
         mempool.dropValidBeyond(clock.common() + lifetime).forEach(submissions::drop);
     }
 
     private boolean stillFits(EncodedTransaction transaction) {
-        Parameters now = chain.head().outlook().config().parameters();
+        Parameters now = chain.head().epochInfo().config().parameters();
         Transaction body = transaction.transaction().body();
         return transaction.bytes().size() <= now.maxTransactionBytes()
                 && body.lane() < now.maxLanes()
@@ -431,7 +431,7 @@ public final class TransactionAdmission {
             for (int i = 0; i < ofPayer.size() && room > 0; i++) {
                 EncodedTransaction transaction = ofPayer.get(i);
                 room -= transaction.size();
-                outlet.push(
+                peerNetwork.push(
                         to,
                         Topic.TRANSACTIONS,
                         transaction.id(),

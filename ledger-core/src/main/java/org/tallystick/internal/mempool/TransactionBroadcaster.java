@@ -35,7 +35,7 @@ public final class TransactionBroadcaster {
     private final NodeId self;
     private final NodeRuntime runtime;
     private final FinalChain chain;
-    private final PeerNetwork outlet;
+    private final PeerNetwork peerNetwork;
     private final Predicate<Hash> isHeld;
     private final Queue<Late> late = new ConcurrentLinkedQueue<>(); // no more than the pool takes in while they wait
     private final AtomicBoolean planned = new AtomicBoolean();
@@ -44,11 +44,11 @@ public final class TransactionBroadcaster {
 
     /** @param isHeld whether a transaction still waits to become final */
     public TransactionBroadcaster(
-            NodeId self, NodeRuntime runtime, FinalChain chain, PeerNetwork outlet, Predicate<Hash> isHeld) {
+            NodeId self, NodeRuntime runtime, FinalChain chain, PeerNetwork peerNetwork, Predicate<Hash> isHeld) {
         this.self = self;
         this.runtime = runtime;
         this.chain = chain;
-        this.outlet = outlet;
+        this.peerNetwork = peerNetwork;
         this.isHeld = isHeld;
     }
 
@@ -61,7 +61,7 @@ public final class TransactionBroadcaster {
     /** The nodes of the validators in force, but this one. */
     @SuppressWarnings("ReferenceEquality") // an equal set that is another object is only read once more
     public List<NodeId> otherValidators() {
-        ValidatorSet inForce = chain.head().outlook().config().validators();
+        ValidatorSet inForce = chain.head().epochInfo().config().validators();
         Others known = others;
         if (known == null || known.of() != inForce) {
             known = new Others(
@@ -87,7 +87,7 @@ public final class TransactionBroadcaster {
     void fresh(EncodedTransaction transaction) {
         List<NodeId> validators = otherValidators();
         boolean few = validators.size() <= SMALL_VALIDATOR_SET;
-        outlet.push(
+        peerNetwork.push(
                 few ? validators : leaders,
                 Topic.TRANSACTIONS,
                 transaction.id(),
@@ -137,6 +137,7 @@ public final class TransactionBroadcaster {
     }
 
     private void publish(EncodedTransaction transaction) {
-        outlet.publish(Topic.TRANSACTIONS, transaction.id(), transaction.bytes().toArray());
+        peerNetwork.publish(
+                Topic.TRANSACTIONS, transaction.id(), transaction.bytes().toArray());
     }
 }

@@ -17,7 +17,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.StorageException;
 
 /** Keeps a node from running on a chain that contradicts its operator's checkpoint. */
-record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifeCycle) {
+record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
     /** Checks the checkpoint against the ledger, and against the stored chain if that has reached its height. */
     void requireFits(Genesis genesis, FinalChain chain, ConsensusEngine engine) {
         Hash chainId = chain.head().header().chainId();
@@ -50,9 +50,9 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifeCycle) {
     private boolean hasTrustedEpoch(Genesis genesis, FinalChain chain) {
         LedgerConfig config = trusted.config();
         BlockState head = chain.head();
-        if (head.outlook().config().epoch() == config.epoch()) {
+        if (head.epochInfo().config().epoch() == config.epoch()) {
             boolean hasBlock = head.header().configHash().equals(ConfigCodec.hash(config));
-            return head.outlook().config().equals(config) && (hasBlock || head.height() == trusted.height());
+            return head.epochInfo().config().equals(config) && (hasBlock || head.height() == trusted.height());
         } else if (config.epoch() == 0) {
             return genesis.config().equals(config);
         }
@@ -63,7 +63,7 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifeCycle) {
     void finalized(List<BlockState> blocks) {
         for (BlockState block : blocks) {
             if (block.height() == trusted.height() && !block.hash().equals(trusted.block())) {
-                lifeCycle.fail(new Failure.Diverged(block.height(), "checkpoint", trusted.block(), block.hash()));
+                lifecycle.fail(new Failure.Diverged(block.height(), "checkpoint", trusted.block(), block.hash()));
             }
         }
     }

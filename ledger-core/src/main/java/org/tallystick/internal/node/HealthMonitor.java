@@ -39,7 +39,7 @@ import org.tallystick.spi.transport.MessageKind;
  * @param told what peers were told last
  */
 record HealthMonitor(
-        NodeLifecycle lifeCycle,
+        NodeLifecycle lifecycle,
         NodeId self,
         ConsensusEngine engine,
         ConsensusDriver driver,
@@ -47,7 +47,7 @@ record HealthMonitor(
         ChainSynchronizer syncer,
         BlockProcessor worker,
         LedgerClock clock,
-        PeerNetwork outlet,
+        PeerNetwork peerNetwork,
         StoreDamageTracker damage,
         RecoveryConsent recoveries,
         ReleaseWatch releases,
@@ -73,9 +73,9 @@ record HealthMonitor(
         releases.round(() -> health().isRunning());
         byte[] status = status();
         boolean validates =
-                chain.head().outlook().config().validators().indexOf(self).isPresent();
+                chain.head().epochInfo().config().validators().indexOf(self).isPresent();
         if (!Arrays.equals(told.getAndSet(status), status) || (validates && round % 2 == 0)) {
-            outlet.peers().forEach(peer -> outlet.send(peer.id(), MessageKind.STATUS, status));
+            peerNetwork.peers().forEach(peer -> peerNetwork.send(peer.id(), MessageKind.STATUS, status));
         }
     }
 
@@ -103,7 +103,7 @@ record HealthMonitor(
     }
 
     Health health() {
-        NodeLifecycle.Phase phase = lifeCycle.phase();
+        NodeLifecycle.Phase phase = lifecycle.phase();
         if (phase instanceof NodeLifecycle.Phase.Failed failed) {
             return new Health.Failed(failed.failure());
         } else if (phase instanceof NodeLifecycle.Phase.Closed) {
@@ -122,7 +122,7 @@ record HealthMonitor(
     /** Peers that have followed a recovery report on its validators, so they do not count. */
     private boolean hasQuorumAtHead() {
         BlockState head = chain.head();
-        ValidatorSet validators = head.outlook().config().validators();
+        ValidatorSet validators = head.epochInfo().config().validators();
         BitSet present = syncer.presence().upTo(head.height()).present(validators, self, votes());
         return present.cardinality() >= engine.requiredOnline(validators);
     }
@@ -138,20 +138,20 @@ record HealthMonitor(
         if (syncer.blocksRemoved()) {
             return new Health.Stalled(new StallReport.BlocksPrunedByPeers(height, syncer.target()));
         }
-        if (syncer.isBelowCheckpoint() && outlet.peers().isEmpty()) {
-            return new Health.Stalled(new StallReport.NoPeers(outlet.attempts()));
+        if (syncer.isBelowCheckpoint() && peerNetwork.peers().isEmpty()) {
+            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
         }
         if (isBehind()) {
             return new Health.CatchingUp(height, syncer.target());
         }
-        return inStep(driver.status(), chain.head().outlook().config());
+        return inStep(driver.status(), chain.head().epochInfo().config());
     }
 
     private Health inStep(EngineStatus status, LedgerConfig config) {
         ValidatorSet validators = config.validators();
         boolean alone = validators.size() == 1 && validators.indexOf(self).isPresent();
-        if (outlet.peers().isEmpty() && !alone) {
-            return new Health.Stalled(new StallReport.NoPeers(outlet.attempts()));
+        if (peerNetwork.peers().isEmpty() && !alone) {
+            return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
         }
         BitSet present = present(validators);
         List<String> missing = names(validators, i -> !present.get(i));

@@ -125,7 +125,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
         NodeParts now = node();
         return now.changes()
                 .give(
-                        now.intake().submit(transaction, client),
+                        now.admission().submit(transaction, client),
                         (answer, reason) -> answer.complete(new SubmitResult.Indeterminate(
                                 TransactionCodec.id(transaction.body()), reason.getMessage())));
     }
@@ -137,7 +137,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public LedgerConfig config() {
-        return node().chain().head().outlook().config();
+        return node().chain().head().epochInfo().config();
     }
 
     @Override
@@ -170,7 +170,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
                 head.header().chainId(),
                 head.height(),
                 head.hash(),
-                head.outlook().config());
+                head.epochInfo().config());
     }
 
     @Override
@@ -258,7 +258,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     public Optional<Readiness> readiness(Duration validFor) {
         NodeParts parts = node();
         BlockState head = parts.chain().head();
-        ValidatorSet inForce = head.outlook().config().validators();
+        ValidatorSet inForce = head.epochInfo().config().validators();
         if (!parts.health().votesNext()) {
             return Optional.empty();
         }
@@ -296,7 +296,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public boolean sendAttachment(NodeId to, byte[] payload) {
-        return node().outlet().send(to, MessageKind.ATTACHMENT, payload);
+        return node().peerNetwork().send(to, MessageKind.ATTACHMENT, payload);
     }
 
     @Override
@@ -348,12 +348,12 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
 
     @Override
     public Collection<PeerInfo> peers() {
-        return List.copyOf(node().outlet().peers());
+        return List.copyOf(node().peerNetwork().peers());
     }
 
     @Override
     public String listenAddress() {
-        return node().outlet().listenAddress();
+        return node().peerNetwork().listenAddress();
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class NodeFactory {
 
     // The parts, in the order in which they are made.
     private CarriedContracts contracts;
-    private NodeLifecycle lifeCycle;
+    private NodeLifecycle lifecycle;
     private NodeRuntime runtime;
     private LedgerStore store;
     private FinalChain chain;
@@ -162,8 +162,8 @@ public final class NodeFactory {
 
     private void openStore() {
         contracts = config.check(self);
-        lifeCycle = new NodeLifecycle(self.shortHex());
-        runtime = config.runtime().create(threadPrefix(self), (thread, thrown) -> lifeCycle.fail(thrown));
+        lifecycle = new NodeLifecycle(self.shortHex());
+        runtime = config.runtime().create(threadPrefix(self), (thread, thrown) -> lifecycle.fail(thrown));
         opened.add(runtime); // first, so that no task of it finds the store closed
         store = config.storage().open(chainId, FinalChain.SCHEMA_VERSION);
         opened.add(store);
@@ -171,13 +171,13 @@ public final class NodeFactory {
                 store, genesis, retention, runtime.parallel(), runtime.random().nextInt());
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
         tree = new BlockTree(chain);
-        LedgerConfig inForce = chain.head().outlook().config();
+        LedgerConfig inForce = chain.head().epochInfo().config();
         List<Signer> keys = config.validatorKeys().stream()
-                .<Signer>map(key -> new PatientSigner(key, lifeCycle))
+                .<Signer>map(key -> new PatientSigner(key, lifecycle))
                 .toList();
         EngineContext context = new EngineContext(chainId, inForce.validators(), inForce.parameters(), self, keys);
         driver = new ConsensusDriver(
-                new CheckpointGate(config.engine().create(context), checkpointHeight()), runtime, lifeCycle);
+                new CheckpointGate(config.engine().create(context), checkpointHeight()), runtime, lifecycle);
     }
 
     /** The height of the operator's checkpoint; 0 without one. */
@@ -186,7 +186,7 @@ public final class NodeFactory {
     }
 
     private void admitTransactions() {
-        Supplier<Parameters> settings = () -> chain.head().outlook().config().parameters();
+        Supplier<Parameters> settings = () -> chain.head().epochInfo().config().parameters();
         permissioning = new NodePermissioning(genesis, chain, clock::now);
         Payers payers = new Payers(() -> contracts.reading(chain.head()), genesis.lists(MembersContract.ID));
         mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers);
@@ -204,7 +204,7 @@ public final class NodeFactory {
                 self,
                 runtime,
                 clock,
-                lifeCycle,
+                lifecycle,
                 chain,
                 tree,
                 mempool,
@@ -219,13 +219,13 @@ public final class NodeFactory {
     }
 
     private void processBlocks() {
-        ledgerThread = new LedgerThread(runtime.serial("ledger"), runtime.serial("writer"), lifeCycle);
+        ledgerThread = new LedgerThread(runtime.serial("ledger"), runtime.serial("writer"), lifecycle);
         Set<PublicKey> keys =
                 config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet());
         processor = new BlockProcessor(
                 clock,
                 ledgerThread,
-                lifeCycle,
+                lifecycle,
                 tree,
                 mempool,
                 new BlockValidator(chainId, contracts, validator),
@@ -239,7 +239,7 @@ public final class NodeFactory {
     }
 
     private void guard(Checkpoint checkpoint) {
-        CheckpointGuard guard = new CheckpointGuard(checkpoint, lifeCycle);
+        CheckpointGuard guard = new CheckpointGuard(checkpoint, lifecycle);
         guard.requireFits(genesis, chain, config.engine());
         committer.listen(step -> guard.finalized(step.blocks()));
     }
@@ -260,10 +260,10 @@ public final class NodeFactory {
         synchronizer = new ChainSynchronizer(new ChainSynchronizer.Tools(
                 runtime,
                 chain,
-                () -> chain.head().outlook().config(),
+                () -> chain.head().epochInfo().config(),
                 config.engine()::finalityVerifier,
                 config.verifier(),
-                new CertifiedBlockImporter(chain, lifeCycle, processor, ledgerThread, committer, recovery),
+                new CertifiedBlockImporter(chain, lifecycle, processor, ledgerThread, committer, recovery),
                 syncSender(),
                 new SnapshotStage(store),
                 known,
@@ -284,7 +284,7 @@ public final class NodeFactory {
         fetcher = new BlockFetcher(runtime, thread, syncSender());
         repairer = new StoreRepairer(
                 runtime,
-                lifeCycle,
+                lifecycle,
                 new BlockRepairTask.Tools(
                         chain,
                         chain.records(new PastCertificateVerifier(
@@ -312,11 +312,11 @@ public final class NodeFactory {
                 config.engine().evidenceVerifier(),
                 config.verifier(),
                 peers,
-                lifeCycle,
+                lifecycle,
                 runtime);
         compactor = new CompactSender(mempool, block -> tree.find(block).map(BlockState::transactions), clock::steady);
         health = new HealthMonitor(
-                lifeCycle,
+                lifecycle,
                 self,
                 config.engine(),
                 driver,
@@ -332,7 +332,7 @@ public final class NodeFactory {
                 new ChainProgress(chain.head().height()),
                 new AtomicReference<>(new byte[0]));
         router = new PeerMessageRouter(
-                lifeCycle,
+                lifecycle,
                 chain,
                 tree,
                 mempool,
@@ -389,14 +389,14 @@ public final class NodeFactory {
         Executor journalThread = runtime.serial("journal");
         driver.connect(
                 new DurableEffectQueue(
-                        store.journal(), journalThread, driver::isIdle, effects::ordered, lifeCycle, runtime::nanoTime),
+                        store.journal(), journalThread, driver::isIdle, effects::ordered, lifecycle, runtime::nanoTime),
                 effects::immediate);
     }
 
     private NodeParts start() {
         CallbackDispatcher changes = new CallbackDispatcher(owner.callbacks());
-        lifeCycle.onFailure(owner::failed);
-        lifeCycle.onFailure(failure -> {
+        lifecycle.onFailure(owner::failed);
+        lifecycle.onFailure(failure -> {
             LedgerException reason = new LedgerException("the node has failed: " + failure);
             repairer.close(reason);
             changes.end(reason);
@@ -408,7 +408,7 @@ public final class NodeFactory {
                 chain.reader().certificate(head.height()),
                 store.journal().replay(),
                 0,
-                head.outlook()));
+                head.epochInfo()));
         Network network = config.transport()
                 .open(
                         new NetworkContext(
@@ -423,13 +423,13 @@ public final class NodeFactory {
         opened.add(0, network); // as when a node closes: first the network
         peers.connect(network);
         router.networkIsThere();
-        lifeCycle.started();
+        lifecycle.started();
         repairer.addOldBlocks();
         NodeParts parts = new NodeParts(
                 genesis,
                 self,
                 config.validatorKeys(),
-                lifeCycle,
+                lifecycle,
                 runtime,
                 clock,
                 store,
@@ -439,7 +439,7 @@ public final class NodeFactory {
                 admission,
                 processor,
                 new QueryService(runtime, chain, contracts, mempool, submissions, repairer::damaged),
-                new BackupService(runtime, lifeCycle, chain, repairer::repair),
+                new BackupService(runtime, lifecycle, chain, repairer::repair),
                 health,
                 peers,
                 permissioning,

@@ -63,7 +63,7 @@ final class NodeMeters {
     }
 
     void count(BlockCommitter.Step step, ConsensusEngine engine) {
-        LedgerConfig config = step.last().outlook().config();
+        LedgerConfig config = step.last().epochInfo().config();
         ValidatorSet validators = config.validators();
         for (BlockState block : step.blocks()) {
             transactions.addAndGet(block.header().transactionCount());
@@ -79,7 +79,7 @@ final class NodeMeters {
     Metrics read(NodeParts node, Ledger ledger, List<Metrics.Series> services) {
         Health health = ledger.health();
         BlockState head = node.chain().head();
-        ValidatorSet validators = head.outlook().config().validators();
+        ValidatorSet validators = head.epochInfo().config().validators();
         BitSet present = health.isLive() ? node.health().present(validators) : new BitSet();
         List<String> names =
                 validators.validators().stream().map(Validator::name).toList();
@@ -102,7 +102,7 @@ final class NodeMeters {
                 node.health().driver().status().view(),
                 transactions.get(),
                 node.mempool().size(),
-                node.outlet().peers().size(),
+                node.peerNetwork().peers().size(),
                 node.health().engine().requiredOnline(validators),
                 List.copyOf(participation),
                 verification.read(),

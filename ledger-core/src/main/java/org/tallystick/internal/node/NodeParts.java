@@ -33,19 +33,19 @@ record NodeParts(
         Genesis genesis,
         NodeId self,
         List<Signer> signers,
-        NodeLifecycle lifeCycle,
+        NodeLifecycle lifecycle,
         NodeRuntime runtime,
         LedgerClock clock,
         LedgerStore store,
         FinalChain chain,
         Mempool mempool,
         PendingSubmissions submissions,
-        TransactionAdmission intake,
+        TransactionAdmission admission,
         BlockProcessor worker,
         QueryService queries,
         BackupService backups,
         HealthMonitor health,
-        PeerNetwork outlet,
+        PeerNetwork peerNetwork,
         NodePermissioning permissioning,
         EvidencePool evidence,
         GovernanceRecovery recoverer,
@@ -62,11 +62,11 @@ record NodeParts(
     /** Runs the periodic tasks, as long as the node is alive. */
     void takeCare() {
         runtime.schedule(BETWEEN_CARE, () -> {
-            if (lifeCycle.isAlive()) {
+            if (lifecycle.isAlive()) {
                 careNow();
                 takeCare();
             } else {
-                outlet.close(); // so that peers see that it is missing; the timer may wait, as nothing else is due
+                peerNetwork.close(); // so that peers see that it is missing; the timer may wait, as nothing else is due
             }
         });
     }
@@ -74,27 +74,28 @@ record NodeParts(
     private void careNow() {
         long now = clock.now();
         if (!mempool.dropExpired(now).isEmpty()) {
-            intake.tellWork();
+            admission.tellWork();
         }
         if (!submissions.isEmpty()) {
             submissions.expire(now);
         }
         health.round();
-        ValidatorSet validators = chain.head().outlook().config().validators();
+        ValidatorSet validators = chain.head().epochInfo().config().validators();
         if (mempool.size() == 0) {
-            intake.remind(List.of()); // nearly always so, and then not worth a look at who validates
+            admission.remind(List.of()); // nearly always so, and then not worth a look at who validates
             return;
         }
         worker.tryWaiting(chain::head);
         if (validators.indexOf(self).isEmpty()) {
-            intake.remind(validators.validators().stream().map(Validator::node).toList());
+            admission.remind(
+                    validators.validators().stream().map(Validator::node).toList());
         }
     }
 
     /** Closes all parts in the order of their dependencies, then open requests. Idempotent. */
     void close(RuntimeException reason) {
         try {
-            if (lifeCycle.close()) {
+            if (lifecycle.close()) {
                 release(reason);
             }
         } finally {
@@ -105,7 +106,7 @@ record NodeParts(
 
     private void release(RuntimeException reason) {
         try {
-            outlet.close();
+            peerNetwork.close();
         } finally {
             try {
                 runtime.close();

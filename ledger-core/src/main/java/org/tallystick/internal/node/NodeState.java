@@ -118,7 +118,7 @@ final class NodeState implements LedgerState {
 
     @Override
     public Payer payerOf(Transaction body) {
-        return owner.node().intake().payerOf(body);
+        return owner.node().admission().payerOf(body);
     }
 
     private record ViewScan(ChainView view) implements StateScan {

@@ -352,7 +352,7 @@ public final class NodeSupervisor {
     boolean isWaiting() {
         return away
                 || (revives
-                        && node.lifeCycle()
+                        && node.lifecycle()
                                 .failure()
                                 .flatMap(NodeSupervisor::passingTrouble)
                                 .isPresent());

@@ -39,15 +39,15 @@ final class PeerMessageRouter implements NetworkListener {
     private static final long MAX_WAITING_BYTES = 72L << 20;
     private static final int COST_OF_A_MESSAGE = 1_024;
 
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final BlockTree tree;
     private final Mempool mempool;
     private final ConsensusDriver driver;
-    private final TransactionAdmission intake;
+    private final TransactionAdmission admission;
     private final ChainSynchronizer syncer;
     private final BlockServer server;
     private final BlockFetcher fetcher;
-    private final PeerNetwork outlet;
+    private final PeerNetwork peerNetwork;
     private final EvidencePool evidence;
     private final HealthMonitor health;
     private final BiConsumer<NodeId, byte[]> attachments;
@@ -57,36 +57,36 @@ final class PeerMessageRouter implements NetworkListener {
     private boolean networkThere; // guarded by early
 
     PeerMessageRouter(
-            NodeLifecycle lifeCycle,
+            NodeLifecycle lifecycle,
             FinalChain chain,
             BlockTree tree,
             Mempool mempool,
             ConsensusDriver driver,
-            TransactionAdmission intake,
+            TransactionAdmission admission,
             ChainSynchronizer syncer,
             BlockServer server,
             BlockFetcher fetcher,
-            PeerNetwork outlet,
+            PeerNetwork peerNetwork,
             EvidencePool evidence,
             HealthMonitor health,
             CompactSender compactor,
             BiConsumer<NodeId, byte[]> attachments,
             LongSupplier nanoTime) {
         this.attachments = attachments;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.tree = tree;
         this.mempool = mempool;
         this.driver = driver;
-        this.intake = intake;
+        this.admission = admission;
         this.syncer = syncer;
         this.server = server;
         this.fetcher = fetcher;
-        this.outlet = outlet;
+        this.peerNetwork = peerNetwork;
         this.evidence = evidence;
         this.health = health;
         CompactReceiver receiver = new CompactReceiver(
-                mempool, (node, payload) -> outlet.send(node, MessageKind.CONSENSUS, payload), nanoTime);
-        this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, outlet, this::toEngine);
+                mempool, (node, payload) -> peerNetwork.send(node, MessageKind.CONSENSUS, payload), nanoTime);
+        this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, peerNetwork, this::toEngine);
     }
 
     @Override
@@ -115,11 +115,11 @@ final class PeerMessageRouter implements NetworkListener {
     }
 
     private void greet(NodeId peer) {
-        outlet.send(peer, MessageKind.STATUS, health.status());
+        peerNetwork.send(peer, MessageKind.STATUS, health.status());
         driver.post(new EngineEvent.PeerConnected(peer));
         evidence.greet(peer);
         if (mempool.size() > 0) {
-            intake.spreadHeld(List.of(peer));
+            admission.spreadHeld(List.of(peer));
         }
     }
 
@@ -134,7 +134,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     @Override
     public void onMessage(NodeId from, MessageKind kind, byte[] payload) {
-        if (!lifeCycle.isAlive()) {
+        if (!lifecycle.isAlive()) {
             return;
         }
         switch (kind) {
@@ -151,7 +151,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     @Override
     public void onRelayed(NodeId relay, byte[] payload) {
-        if (lifeCycle.isAlive()) {
+        if (lifecycle.isAlive()) {
             messages.relayed(relay, payload);
         }
     }
@@ -171,7 +171,7 @@ final class PeerMessageRouter implements NetworkListener {
 
     @Override
     public boolean wants(Topic topic, Hash id) {
-        return lifeCycle.isAlive()
+        return lifecycle.isAlive()
                 && switch (topic) {
                     case TRANSACTIONS -> mempool.find(id).isEmpty();
                     case BLOCKS -> tree.find(id).isEmpty();
@@ -181,9 +181,9 @@ final class PeerMessageRouter implements NetworkListener {
 
     @Override
     public void onGossip(NodeId from, Topic topic, Hash claimedId, byte[] payload) {
-        if (lifeCycle.isAlive()) {
+        if (lifecycle.isAlive()) {
             switch (topic) {
-                case TRANSACTIONS -> intake.offered(from, claimedId, payload);
+                case TRANSACTIONS -> admission.offered(from, claimedId, payload);
                 case BLOCKS -> syncer.gossip(from, payload);
                 case EVIDENCE -> evidence.offered(from, claimedId, payload);
             }

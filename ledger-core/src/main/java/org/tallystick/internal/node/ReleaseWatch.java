@@ -128,7 +128,7 @@ final class ReleaseWatch {
     private CompletableFuture<Bytes> announce() {
         try (ChainView view = chain.view()) {
             StateReads state = view::state;
-            ValidatorSet validators = view.head().outlook().config().validators();
+            ValidatorSet validators = view.head().epochInfo().config().validators();
             for (Release release : view.head().versions().coming()) {
                 RegistryContract.Progress progress =
                         RegistryState.progress(state.of(RegistryContract.ID), release.name());
@@ -157,7 +157,7 @@ final class ReleaseWatch {
 
     private Transaction transaction(ChainView view, Signer key, Call<?> call) {
         AccountId account = AccountCodec.idOf(key.publicKey());
-        Parameters limits = view.head().outlook().config().parameters();
+        Parameters limits = view.head().epochInfo().config().parameters();
         return Transaction.builder(view.head().header().chainId(), account)
                 .place(0, AccountValidator.nextSequence(view::state, account, 0))
                 .validUntil(

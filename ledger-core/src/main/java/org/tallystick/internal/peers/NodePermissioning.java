@@ -70,7 +70,7 @@ public final class NodePermissioning {
     public boolean isOfValidator(NodeId node) {
         return scheduled.contains(node)
                 || invitations.stream().anyMatch(invitation -> invitation.admits(node, now))
-                || chain.head().outlook().config().validators().indexOf(node).isPresent();
+                || chain.head().epochInfo().config().validators().indexOf(node).isPresent();
     }
 
     /** Blocks have become final. */
@@ -101,7 +101,7 @@ public final class NodePermissioning {
                     MembersState.directory(chain.head().of(MembersContract.ID)).nodes());
         }
         StateReader state = EpochConfigResolver.reader(chain.head());
-        long epoch = chain.head().outlook().config().epoch();
+        long epoch = chain.head().epochInfo().config().epoch();
         scheduled = GovernanceState.scheduled(state)
                 .map(change -> nodesOf(change.config().validators().validators()))
                 .orElse(Set.of());

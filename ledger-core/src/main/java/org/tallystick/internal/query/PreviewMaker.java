@@ -36,7 +36,7 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
         Optional<MembershipPreview> validators = Optional.empty();
         Optional<String> obstacle = Optional.empty();
         try {
-            LedgerConfig config = view.head().outlook().config();
+            LedgerConfig config = view.head().epochInfo().config();
             if (!proposal.isAlive(config.epoch(), time)) {
                 throw new IllegalArgumentException("the proposal is for another epoch, or its time is over");
             }

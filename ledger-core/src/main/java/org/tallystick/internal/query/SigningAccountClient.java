@@ -48,9 +48,9 @@ public record SigningAccountClient(
 
     @Override
     public <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor) {
-        ContractCodec records = ledger.state().codec(call.getClass());
-        var attached = records.attachments(call);
-        Supplier<CompletableFuture<SubmitResult>> send = () -> call(records.id(), records.encode(call), validFor);
+        ContractCodec codec = ledger.state().codec(call.getClass());
+        var attached = codec.attachments(call);
+        Supplier<CompletableFuture<SubmitResult>> send = () -> call(codec.id(), codec.encode(call), validFor);
         return (attached.isEmpty()
                         ? send.get()
                         : CompletableFuture.allOf(attached.stream()

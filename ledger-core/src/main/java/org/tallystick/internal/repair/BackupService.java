@@ -26,16 +26,16 @@ import org.tallystick.spi.storage.StorageException;
 /** Writes and restores backups, one at a time. */
 public final class BackupService {
     private final NodeRuntime runtime;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final FinalChain chain;
     private final Runnable repair;
     private final AtomicBoolean busy = new AtomicBoolean();
     private Executor thread; // guarded by this; made when it is needed first
 
     /** @param repair is run when a backup meets damage */
-    public BackupService(NodeRuntime runtime, NodeLifecycle lifeCycle, FinalChain chain, Runnable repair) {
+    public BackupService(NodeRuntime runtime, NodeLifecycle lifecycle, FinalChain chain, Runnable repair) {
         this.runtime = runtime;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.chain = chain;
         this.repair = repair;
     }
@@ -89,7 +89,7 @@ public final class BackupService {
             throw new FileAlreadyExistsException(file.toString(), null, "a backup never overwrites a file");
         }
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
-        BooleanSupplier isClosed = () -> lifeCycle.phase() instanceof NodeLifecycle.Phase.Closed;
+        BooleanSupplier isClosed = () -> lifecycle.phase() instanceof NodeLifecycle.Phase.Closed;
         try (ChainView view = chain.view()) {
             OwnerOnlyFile.create(file, draft, out -> Backup.write(view, FinalChain.SCHEMA_VERSION, out, isClosed));
             return view.head().ref();

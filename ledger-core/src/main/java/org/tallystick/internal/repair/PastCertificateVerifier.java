@@ -48,7 +48,7 @@ public final class PastCertificateVerifier implements BlockRecords.Judge {
         if (ConfigCodec.hash(last).equals(wanted)) {
             return Optional.of(last);
         }
-        for (long epoch = chain.head().outlook().config().epoch(); epoch >= 0; epoch--) {
+        for (long epoch = chain.head().epochInfo().config().epoch(); epoch >= 0; epoch--) {
             Optional<LedgerConfig> config = configOf(epoch);
             if (config.isPresent() && ConfigCodec.hash(config.get()).equals(wanted)) {
                 last = config.get();

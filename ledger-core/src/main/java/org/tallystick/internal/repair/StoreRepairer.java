@@ -60,7 +60,7 @@ public final class StoreRepairer {
     private static final long OLD_BLOCKS = -2;
 
     private final NodeRuntime runtime;
-    private final NodeLifecycle lifeCycle;
+    private final NodeLifecycle lifecycle;
     private final Executor thread;
     private final BlockRepairTask.Tools tools;
     private final FinalChain chain;
@@ -86,13 +86,13 @@ public final class StoreRepairer {
      */
     public StoreRepairer(
             NodeRuntime runtime,
-            NodeLifecycle lifeCycle,
+            NodeLifecycle lifecycle,
             BlockRepairTask.Tools tools,
             Supplier<Optional<LedgerStore.Snapshot>> quarantine,
             StoreDamageTracker known,
             boolean isAlone) {
         this.runtime = runtime;
-        this.lifeCycle = lifeCycle;
+        this.lifecycle = lifecycle;
         this.thread = tools.thread();
         this.tools = tools;
         this.chain = tools.chain();
@@ -315,7 +315,7 @@ public final class StoreRepairer {
         long ofState = 0;
         if (what == EVERYTHING) {
             try (ChainView view = chain.view()) {
-                StoreReader reader = new WhileAlive(view.snapshot(), lifeCycle);
+                StoreReader reader = new WhileAlive(view.snapshot(), lifecycle);
                 StoreVerifier.state(reader, view.head().header().stateRoot(), found);
                 ofState = count(found.report(0)) - ofBlocks;
                 StoreVerifier.oldState(reader, view.head().height(), found);
@@ -329,7 +329,7 @@ public final class StoreRepairer {
         end(what, future, report);
         if (ofState > 0 && !isAlone) {
             int first = (int) Math.min(ofBlocks, all.findings().size() - 1L);
-            lifeCycle.fail(new Failure.StoreDamaged(
+            lifecycle.fail(new Failure.StoreDamaged(
                     "the state is damaged: " + all.findings().get(first).what()));
         }
     }

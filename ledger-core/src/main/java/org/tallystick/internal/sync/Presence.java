@@ -66,7 +66,7 @@ public final class Presence {
 
     /** The status for peers; {@code votes} says whether it takes part itself, if it is a validator. */
     public byte[] status(BlockState head, NodeId self, boolean votes) {
-        BitSet heard = heard(head.outlook().config().validators(), self, votes);
+        BitSet heard = heard(head.epochInfo().config().validators(), self, votes);
         return SyncCodec.status(head.height(), head.hash(), heard);
     }
 

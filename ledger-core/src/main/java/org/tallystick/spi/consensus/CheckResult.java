@@ -5,9 +5,9 @@ public sealed interface CheckResult {
     /**
      * The block is well-formed, executing it gives the header's roots, and its time is right: it may be voted for.
      *
-     * @param outlook what follows it
+     * @param epochInfo what follows it
      */
-    record Valid(EpochInfo outlook) implements CheckResult {}
+    record Valid(EpochInfo epochInfo) implements CheckResult {}
 
     /**
      * As {@link Valid}, but its timestamp is too far ahead of this node's clock, so it must not be voted for now. Once

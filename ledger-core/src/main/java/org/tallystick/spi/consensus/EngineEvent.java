@@ -18,7 +18,7 @@ public sealed interface EngineEvent {
      * @param certificate the certificate of that very block; empty for genesis, and when only a descendant's is known
      * @param journal what this node persisted earlier, in order
      * @param readyTransactions as in {@link PendingTransactions}
-     * @param outlook what follows the head; its configuration is that of the {@link EngineContext}
+     * @param epochInfo what follows the head; its configuration is that of the {@link EngineContext}
      */
     record Start(
             BlockHeader head,
@@ -26,7 +26,7 @@ public sealed interface EngineEvent {
             Bytes certificate,
             List<VoteJournal.Entry> journal,
             int readyTransactions,
-            EpochInfo outlook)
+            EpochInfo epochInfo)
             implements EngineEvent {}
 
     /**
@@ -58,9 +58,9 @@ public sealed interface EngineEvent {
      * @param block the new block; empty when there was nothing to order and an empty block was not asked for, or when
      *     the parent is not known here. It counts as checked and valid. Empty says nothing of transactions that came
      *     after the effect: a {@link PendingTransactions} between the two asks for another try
-     * @param outlook what follows the block; there when the block is
+     * @param epochInfo what follows the block; there when the block is
      */
-    record Built(long request, Optional<ProposedBlock> block, Optional<EpochInfo> outlook) implements EngineEvent {}
+    record Built(long request, Optional<ProposedBlock> block, Optional<EpochInfo> epochInfo) implements EngineEvent {}
 
     /** Answers {@link Effect.Check}. */
     record Checked(Hash block, CheckResult result) implements EngineEvent {}
@@ -82,9 +82,9 @@ public sealed interface EngineEvent {
      * skipped: all blocks before it are final too. The last block of an epoch is never skipped.
      *
      * @param certificate the certificate of that very block; empty when only a descendant's is known here
-     * @param outlook what follows it; where its epoch is another than before, a new epoch has begun
+     * @param epochInfo what follows it; where its epoch is another than before, a new epoch has begun
      */
-    record Finalized(BlockHeader head, Hash hash, Bytes certificate, EpochInfo outlook) implements EngineEvent {}
+    record Finalized(BlockHeader head, Hash hash, Bytes certificate, EpochInfo epochInfo) implements EngineEvent {}
 
     /** A node connected; it may lack anything that was sent before. */
     record PeerConnected(NodeId peer) implements EngineEvent {}

@@ -48,7 +48,7 @@ class EpochRecordsTest {
             chain.extend(ChainWorkload.next(chain.head()), CERTIFICATE);
             LedgerConfig next = new LedgerConfig(
                     generators.validators(epoch, 4),
-                    chain.head().outlook().config().parameters());
+                    chain.head().epochInfo().config().parameters());
             chain.extend(ChainWorkload.lastOfEpoch(chain.head(), next), CERTIFICATE);
         }
         source = disk.copy().open(GenesisCodec.chainId(GENESIS), 1);

@@ -17,7 +17,7 @@ import org.tallystick.spi.storage.VoteJournal;
 class DurableEffectQueueTest {
     private final List<String> log = new ArrayList<>();
     private final Deque<Runnable> thread = new ArrayDeque<>();
-    private final NodeLifecycle lifeCycle = new NodeLifecycle("test");
+    private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private boolean broken;
     private boolean quiet;
     private long nanos;
@@ -27,7 +27,7 @@ class DurableEffectQueueTest {
             thread::add,
             () -> quiet,
             effect -> log.add("send " + ((Effect.Broadcast) effect).message().toUtf8()),
-            lifeCycle,
+            lifecycle,
             () -> nanos);
 
     private final class RecordingJournal implements VoteJournal {
@@ -138,6 +138,6 @@ class DurableEffectQueueTest {
         outbox.submit(List.of(send("b")));
         runThread();
         assertThat(log).isEmpty();
-        assertThat(lifeCycle.failure()).containsInstanceOf(Health.Failure.StorageFailed.class);
+        assertThat(lifecycle.failure()).containsInstanceOf(Health.Failure.StorageFailed.class);
     }
 }

@@ -41,7 +41,7 @@ class EvidencePoolTest {
     private final InMemoryStorage storage = new InMemoryStorage();
     private final SimScheduler scheduler = new SimScheduler();
     private final Recorder network = new Recorder();
-    private final NodeLifecycle lifeCycle = new NodeLifecycle("test");
+    private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private LedgerStore store;
     private EvidencePool keeper;
 
@@ -52,16 +52,16 @@ class EvidencePoolTest {
     }
 
     private EvidencePool keeper() {
-        PeerNetwork outlet = new PeerNetwork();
-        outlet.connect(network);
+        PeerNetwork peerNetwork = new PeerNetwork();
+        peerNetwork.connect(network);
         return new EvidencePool(
                 genesis,
                 FinalChain.open(store, genesis),
                 store,
                 BELIEVES_WHAT_SAYS_SO,
                 new MockVerifier(),
-                outlet,
-                lifeCycle,
+                peerNetwork,
+                lifecycle,
                 new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, thrown) -> {
                     throw new AssertionError(thrown);
                 }));

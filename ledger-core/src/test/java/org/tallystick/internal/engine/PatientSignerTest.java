@@ -14,7 +14,7 @@ import org.tallystick.testkit.MockSigner;
 
 @Timeout(30)
 class PatientSignerTest {
-    private final NodeLifecycle lifeCycle = new NodeLifecycle("test");
+    private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private final MockSigner key = MockSigner.numbered(1);
     private final AtomicInteger failures = new AtomicInteger();
 
@@ -33,19 +33,19 @@ class PatientSignerTest {
                     return key.sign(message);
                 }
             },
-            lifeCycle);
+            lifecycle);
 
     @Test
     void aKeyThatIsAwayForATimeDoesNotEndTheNode() {
         failures.set(2);
         assertThat(signer.sign(new byte[1])).isEqualTo(key.sign(new byte[1]));
-        assertThat(lifeCycle.isAlive()).isTrue();
+        assertThat(lifecycle.isAlive()).isTrue();
     }
 
     @Test
     void aNodeThatIsClosedWaitsForItNoLonger() {
         failures.set(Integer.MAX_VALUE);
-        lifeCycle.close();
+        lifecycle.close();
         assertThatThrownBy(() -> signer.sign(new byte[1])).hasMessage("the device is away");
     }
 }

@@ -98,7 +98,7 @@ class PendingKeyFilterTest {
                 HeaderCodec.hash(HEADER),
                 Bytes.EMPTY,
                 List.of(),
-                new BlockState.Executed(EncodedReceipts.NONE, changes, first.tree(), first.outlook()));
+                new BlockState.Executed(EncodedReceipts.NONE, changes, first.tree(), first.epochInfo()));
         return new Expected(state, content);
     }
 

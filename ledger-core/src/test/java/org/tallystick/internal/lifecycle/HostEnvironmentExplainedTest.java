@@ -32,9 +32,9 @@ class HostEnvironmentExplainedTest {
 
     @Test
     void aNodeThatMissesAClassLaterFailsWithTheSameSentence() {
-        NodeLifecycle lifeCycle = new NodeLifecycle("node");
-        lifeCycle.fail(new NoSuchMethodError("'void io.netty.channel.Channel.newer()'"));
-        assertThat(lifeCycle.failure())
+        NodeLifecycle lifecycle = new NodeLifecycle("node");
+        lifecycle.fail(new NoSuchMethodError("'void io.netty.channel.Channel.newer()'"));
+        assertThat(lifecycle.failure())
                 .containsInstanceOf(Failure.Internal.class)
                 .get()
                 .extracting(Failure::toString)

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class LedgerThreadTest {
     private final Queue<Runnable> here = new ArrayDeque<>();
     private final Queue<Runnable> beside = new ArrayDeque<>();
-    private final NodeLifecycle lifeCycle = new NodeLifecycle("test");
-    private final LedgerThread thread = new LedgerThread(here::add, beside::add, lifeCycle);
+    private final NodeLifecycle lifecycle = new NodeLifecycle("test");
+    private final LedgerThread thread = new LedgerThread(here::add, beside::add, lifecycle);
     private final List<String> done = new ArrayList<>();
 
     private static void runAll(Queue<Runnable> tasks) {
@@ -70,7 +70,7 @@ class LedgerThreadTest {
         thread.executeBeside(noting("stands beside"));
         runAll(here);
         assertThat(done).isEmpty();
-        assertThat(lifeCycle.isAlive()).isFalse();
+        assertThat(lifecycle.isAlive()).isFalse();
     }
 
     @Test
@@ -81,6 +81,6 @@ class LedgerThreadTest {
                     .isInstanceOf(IllegalStateException.class);
         });
         runAll(here);
-        assertThat(lifeCycle.isAlive()).isTrue();
+        assertThat(lifecycle.isAlive()).isTrue();
     }
 }

@@ -204,7 +204,7 @@ class NodeTrustTest {
         EngineEvent reached;
         try (LedgerStore store = openStore(solo)) {
             BlockState head = FinalChain.open(store, solo.genesis()).head();
-            reached = new EngineEvent.Finalized(head.header(), head.hash(), Bytes.EMPTY, head.outlook());
+            reached = new EngineEvent.Finalized(head.header(), head.hash(), Bytes.EMPTY, head.epochInfo());
         }
         ConsensusProtocol gate = new CheckpointGate(engine, 1);
 

@@ -34,12 +34,12 @@ class PendingObjectionTest {
     }
 
     private SignedTransaction objectionWithoutResources(long sequence) {
-        ContractCodec records = network.ledger.state().codec(StopRecovery.class);
+        ContractCodec codec = network.ledger.state().codec(StopRecovery.class);
         Transaction body = Transaction.builder(network.ledger.chainId(), id(ASSEN))
                 .place(0, sequence)
                 .validUntil(Instant.now().plusSeconds(600))
                 .resourceLimit(1)
-                .call(records.id(), records.encode(new StopRecovery()))
+                .call(codec.id(), codec.encode(new StopRecovery()))
                 .build();
         return TransactionCodec.sign(body, List.of(MockSigner.numbered(ASSEN)));
     }

@@ -158,11 +158,11 @@ final class SharedLedger implements AutoCloseable {
     }
 
     SignedTransaction sign(int account, int lane, long sequence, Call<?> call, Instant validUntil) {
-        ContractCodec records = ledger.state().codec(call.getClass());
+        ContractCodec codec = ledger.state().codec(call.getClass());
         Transaction body = Transaction.builder(ledger.chainId(), id(account))
                 .place(lane, sequence)
                 .validUntil(validUntil)
-                .call(records.id(), records.encode(call))
+                .call(codec.id(), codec.encode(call))
                 .build();
         return TransactionCodec.sign(body, List.of(MockSigner.numbered(account)));
     }

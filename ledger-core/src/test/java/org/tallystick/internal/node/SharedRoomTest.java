@@ -180,9 +180,9 @@ class SharedRoomTest {
     void aForgedCopyOfAPendingCallDoesNotFreeItsLane() {
         try (SharedLedger network = new SharedLedger(MempoolLimits.DEFAULT)) {
             network.pause();
-            ContractCodec records = network.ledger.state().codec(Shelf.Take.class);
+            ContractCodec codec = network.ledger.state().codec(Shelf.Take.class);
             Supplier<SignedTransaction> next = () -> network.as(ASSEN)
-                    .signTransaction(records.id(), records.encode(SMALL), Duration.ofMinutes(10))
+                    .signTransaction(codec.id(), codec.encode(SMALL), Duration.ofMinutes(10))
                     .join();
             Transaction pending = next.get().body();
             SignedTransaction forged = TransactionCodec.sign(pending, List.of(MockSigner.numbered(BREDA)));

@@ -35,7 +35,7 @@ class PastCertificateVerifierTest {
             for (long epoch = 1; epoch <= 3; epoch++) {
                 LedgerConfig next = new LedgerConfig(
                         generators.validators(epoch, 4),
-                        chain.head().outlook().config().parameters());
+                        chain.head().epochInfo().config().parameters());
                 chain.extend(ChainWorkload.lastOfEpoch(chain.head(), next), CERTIFICATE);
             }
             for (String kept : new String[] {"config", "epoch"}) {

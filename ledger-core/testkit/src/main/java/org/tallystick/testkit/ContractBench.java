@@ -70,12 +70,12 @@ public final class ContractBench {
     private static final MockSigner SIGNER = MockSigner.numbered(1);
     private static final Bytes ACCOUNT =
             AccountCodec.encode(new AccountRecord(List.of(SIGNER.publicKey()), 1, List.of()));
-    private static final EpochInfo OUTLOOK =
+    private static final EpochInfo EPOCH_INFO =
             new EpochInfo(new LedgerConfig(new Generators(1).validators(0, 4), Parameters.DEFAULT), 0);
     private static final Duration VALID = Duration.ofMinutes(1);
 
     private final Hash chainId;
-    private final EpochInfo outlook;
+    private final EpochInfo epochInfo;
     private final boolean everyAccountIsMine;
     private final List<Contract<?>> contracts;
     private final Map<AccountId, MockSigner> signers = new HashMap<>();
@@ -93,7 +93,7 @@ public final class ContractBench {
     /** With an empty state, on which every account exists and can send. */
     public ContractBench(Contract<?>... contracts) {
         this.chainId = CHAIN;
-        this.outlook = OUTLOOK;
+        this.epochInfo = EPOCH_INFO;
         this.everyAccountIsMine = true;
         this.contracts = new ArrayList<>(List.of(contracts));
     }
@@ -101,7 +101,7 @@ public final class ContractBench {
     /** With the state that a ledger begins with; for {@link #execute}. */
     public ContractBench(Genesis genesis, Contract<?>... contracts) {
         this.chainId = GenesisState.header(genesis).chainId();
-        this.outlook = new EpochInfo(genesis.config(), 0);
+        this.epochInfo = new EpochInfo(genesis.config(), 0);
         this.everyAccountIsMine = false;
         this.contracts = new ArrayList<>(List.of(contracts));
         apply(GenesisState.changes(genesis));
@@ -333,7 +333,7 @@ public final class ContractBench {
                 tree,
                 MerkleFrontier.EMPTY,
                 this::stored,
-                outlook,
+                epochInfo,
                 Versions.NONE,
                 ContractBench::hashOf);
         Execution execution = new Execution(registry(observed), parent, now.toEpochMilli());

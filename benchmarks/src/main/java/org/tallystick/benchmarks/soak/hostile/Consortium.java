@@ -162,11 +162,11 @@ final class Consortium implements AutoCloseable {
     /** A transaction that is valid for most of an hour. */
     SignedTransaction sign(AccountId sender, Signer key, int lane, long sequence, Call<?> call) {
         Ledger node = node(victim);
-        ContractCodec records = node.state().codec(call.getClass());
+        ContractCodec codec = node.state().codec(call.getClass());
         Transaction body = Transaction.builder(node.chainId(), sender)
                 .place(lane, sequence)
                 .validUntil(node.now().plusSeconds(3_000))
-                .call(records.id(), records.encode(call))
+                .call(codec.id(), codec.encode(call))
                 .build();
         return TransactionCodec.sign(body, List.of(key));
     }

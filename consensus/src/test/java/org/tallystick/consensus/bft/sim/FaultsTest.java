@@ -41,8 +41,8 @@ class FaultsTest {
     @Test
     void eachFaultyValidatorIsBorne() {
         assertGood(scenario(List.of(), 1, List.of()), "twins");
-        for (ByzantineBehaviour villain : new BftSimEngine().villains()) {
-            assertGood(scenario(List.of(villain.name()), 0, List.of()), villain.name());
+        for (ByzantineBehaviour behaviour : new BftSimEngine().byzantine()) {
+            assertGood(scenario(List.of(behaviour.name()), 0, List.of()), behaviour.name());
         }
     }
 
@@ -83,8 +83,8 @@ class FaultsTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static Scenario scenario(List<String> villains, int twins, List<SimFault> faults) {
-        SimCluster.Shape shape = new SimCluster.Shape(4, 0, twins, villains, Parameters.DEFAULT, "bft");
+    private static Scenario scenario(List<String> byzantine, int twins, List<SimFault> faults) {
+        SimCluster.Shape shape = new SimCluster.Shape(4, 0, twins, byzantine, Parameters.DEFAULT, "bft");
         return new Scenario(5, shape, SimLatency.LAN, 2, 2, SECOND / 20, false, 15, 3 * SECOND / 2, faults);
     }
 

@@ -39,13 +39,13 @@ public final class ForkProbe {
     public static final Hash CHAIN = Sha256.hash(Bytes.utf8("fork probe"));
     public static final long BEGIN = 1_000_000;
     /** What follows every block here: more of the same. */
-    public static final EpochInfo OUTLOOK = new EpochInfo(new LedgerConfig(validators(4), Parameters.DEFAULT), 0);
+    public static final EpochInfo EPOCH_INFO = new EpochInfo(new LedgerConfig(validators(4), Parameters.DEFAULT), 0);
 
     public final ValidatorSet validators;
     public final List<Effect> effects = new ArrayList<>();
     public final List<VoteJournal.Entry> journal = new ArrayList<>();
     public final TreeMap<Integer, Long> timers = new TreeMap<>();
-    public Function<Effect.Check, CheckResult> checks = check -> new CheckResult.Valid(OUTLOOK);
+    public Function<Effect.Check, CheckResult> checks = check -> new CheckResult.Valid(EPOCH_INFO);
     public boolean finalizes = true;
     public int buildsTransactions = 1;
     public EngineEvent meanwhile; // comes once while the next block is being built; or null
@@ -116,7 +116,7 @@ public final class ForkProbe {
         effects.clear();
         Optional<Signer> signer = self < 0 ? Optional.empty() : Optional.of(signer(self));
         protocol = engine.create(new EngineContext(CHAIN, validators, parameters, node(self < 0 ? 500 : self), signer));
-        handle(new EngineEvent.Start(head, HeaderCodec.hash(head), Bytes.EMPTY, List.copyOf(journal), 0, OUTLOOK));
+        handle(new EngineEvent.Start(head, HeaderCodec.hash(head), Bytes.EMPTY, List.copyOf(journal), 0, EPOCH_INFO));
         return this;
     }
 
@@ -145,7 +145,7 @@ public final class ForkProbe {
             journal.add(new VoteJournal.Entry(persist.position(), persist.data().toArray()));
         } else if (effect instanceof Effect.Finalize done && finalizes) {
             head = headers.get(done.block());
-            answers.add(new EngineEvent.Finalized(head, done.block(), done.certificate(), OUTLOOK));
+            answers.add(new EngineEvent.Finalized(head, done.block(), done.certificate(), EPOCH_INFO));
         } else if (effect instanceof Effect.SetTimer timer) {
             timers.put(timer.timer(), timer.delayMillis());
         } else if (effect instanceof Effect.CancelTimer timer) {
@@ -157,7 +157,7 @@ public final class ForkProbe {
             Optional<ProposedBlock> built = build(build);
             Optional.ofNullable(meanwhile).ifPresent(answers::add);
             meanwhile = null;
-            answers.add(new EngineEvent.Built(build.request(), built, built.map(block -> OUTLOOK)));
+            answers.add(new EngineEvent.Built(build.request(), built, built.map(block -> EPOCH_INFO)));
         }
     }
 

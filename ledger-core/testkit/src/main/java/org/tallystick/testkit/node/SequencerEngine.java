@@ -64,7 +64,7 @@ public final class SequencerEngine implements ConsensusEngine {
             if (event instanceof EngineEvent.Start start) {
                 head = start.headHash();
                 position = start.journal().size();
-                epochEnds = start.outlook().isEnding();
+                epochEnds = start.epochInfo().isEnding();
                 build(effects);
             } else if (event instanceof EngineEvent.PendingTransactions work) {
                 news |= work.readyTransactions() > 0; // remembered, as it may come while a block is under way
@@ -79,7 +79,7 @@ public final class SequencerEngine implements ConsensusEngine {
             } else if (event instanceof EngineEvent.Finalized done) {
                 building = false;
                 head = done.hash();
-                epochEnds = done.outlook().isEnding();
+                epochEnds = done.epochInfo().isEnding();
                 build(effects);
             }
         }

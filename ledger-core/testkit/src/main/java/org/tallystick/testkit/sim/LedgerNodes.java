@@ -78,11 +78,11 @@ public final class LedgerNodes implements SimNodes {
 
     private ConsensusEngine engineOf(Parts parts) {
         SimRuntime runtime = parts.runtime();
-        if (parts.villain().isPresent()) {
-            ByzantineBehaviour villain = engine.villain(parts.villain().get());
+        if (parts.behaviour().isPresent()) {
+            ByzantineBehaviour behaviour = engine.behaviour(parts.behaviour().get());
             return new WrappedEngine(
                     engine.twin(),
-                    (protocol, context) -> villain.corrupt(protocol, context, parts.crypto(), runtime.random()));
+                    (protocol, context) -> behaviour.corrupt(protocol, context, parts.crypto(), runtime.random()));
         }
         ConsensusEngine plain = parts.honest() ? engine.engine() : engine.twin();
         if (parts.probe() == null) {

@@ -44,13 +44,12 @@ final class RulesAudit {
         if (!own || removed.contains(body.sender())) {
             violation.accept("SAFETY: an old key or a removed account has written: " + receipt);
         }
-        ContractCodec records = SimContracts.codec(body.contract());
-        Call<?> call = records.call(body.call());
+        ContractCodec codec = SimContracts.codec(body.contract());
+        Call<?> call = codec.call(body.call());
         if (call instanceof AccountsContract.ChangeKeys change && receipt.succeeded()) {
             keys.put(body.sender(), change.keys().keys());
         } else if (call instanceof SimCounter.Count count) {
-            int executed =
-                    receipt.outcome() instanceof Outcome.Succeeded good ? records.answer(count, good.result()) : 0;
+            int executed = receipt.outcome() instanceof Outcome.Succeeded good ? codec.answer(count, good.result()) : 0;
             if (executed < version || receipt.height() < releasedFrom.getOrDefault(executed, Long.MAX_VALUE)) {
                 violation.accept("SAFETY: version " + executed + " of the counter is not in force for " + receipt);
             }

@@ -126,7 +126,7 @@ public record Scenario(
                         shape.validators(),
                         shape.observers(),
                         shape.twins(),
-                        shape.villains(),
+                        shape.byzantine(),
                         SimOutage.patient(shape.parameters()),
                         shape.engine()))
                 .with(Optional.of(outage));
@@ -142,14 +142,14 @@ public record Scenario(
         SplittableRandom chance = chance(seed, 3);
         int faulty = engine.maxFaulty(shape.validators()) + 1;
         int twins = chance.nextInt(4) == 0 ? chance.nextInt(faulty) : faulty;
-        List<String> villains = new ArrayList<>();
-        while (twins + villains.size() < faulty) {
-            villains.add(engine.villains()
-                    .get(chance.nextInt(engine.villains().size()))
+        List<String> byzantine = new ArrayList<>();
+        while (twins + byzantine.size() < faulty) {
+            byzantine.add(engine.byzantine()
+                    .get(chance.nextInt(engine.byzantine().size()))
                     .name());
         }
         return usual.with(new SimCluster.Shape(
-                        shape.validators(), shape.observers(), twins, villains, shape.parameters(), shape.engine()))
+                        shape.validators(), shape.observers(), twins, byzantine, shape.parameters(), shape.engine()))
                 .with(usual.faults().stream()
                         .filter(fault ->
                                 !FaultCatalogue.type(fault.fault().name()).costsVotes())
@@ -182,7 +182,7 @@ public record Scenario(
                         shape.validators(),
                         observers,
                         shape.twins(),
-                        shape.villains(),
+                        shape.byzantine(),
                         shape.parameters(),
                         shape.engine()))
                 .with(faults);
@@ -194,10 +194,10 @@ public record Scenario(
         int maxFaulty = engine.maxFaulty(validators);
         int faulty = chance.nextInt(5) < 2 ? 1 + chance.nextInt(maxFaulty) : 0;
         int twins = faulty > 0 && chance.nextBoolean() && engine.bearsTwins() ? faulty : 0;
-        List<String> villains = new ArrayList<>();
-        while (twins + villains.size() < faulty) {
-            List<ByzantineBehaviour> all = engine.villains();
-            villains.add(all.get(chance.nextInt(all.size())).name());
+        List<String> byzantine = new ArrayList<>();
+        while (twins + byzantine.size() < faulty) {
+            List<ByzantineBehaviour> all = engine.byzantine();
+            byzantine.add(all.get(chance.nextInt(all.size())).name());
         }
         int observers = chance.nextInt(4) == 0 ? 1 : 0;
         int timeout = new int[] {200, 500, 1000}[chance.nextInt(3)];
@@ -210,9 +210,9 @@ public record Scenario(
         SimLatency latency = chance.nextInt(5) == 0
                 ? new SimLatency(chance.nextLong(40_000_000), 1 + chance.nextLong(20_000_000))
                 : new SimLatency(chance.nextLong(500_000), 1 + chance.nextLong(1_000_000));
-        long heights = MIN_HEIGHTS + chance.nextInt(10);
+        long heights = (long) MIN_HEIGHTS + chance.nextInt(10);
         SimCluster.Shape shape =
-                new SimCluster.Shape(validators, observers, twins, villains, parameters, engine.name());
+                new SimCluster.Shape(validators, observers, twins, byzantine, parameters, engine.name());
         return new Scenario(
                 seed,
                 shape,

@@ -40,7 +40,7 @@ public final class ScenarioText {
         }
         return "seed=" + scenario.seed() + " engine=" + shape.engine() + " validators=" + shape.validators()
                 + " observers=" + shape.observers() + " twins=" + shape.twins() + " villains="
-                + String.join(",", shape.villains()) + " view-timeout="
+                + String.join(",", shape.byzantine()) + " view-timeout="
                 + shape.parameters().viewTimeoutMs() + " max-view-timeout="
                 + shape.parameters().maxViewTimeoutMs() + " block-transactions="
                 + shape.parameters().maxBlockTransactions() + " settings="

@@ -17,7 +17,7 @@ import org.tallystick.model.Parameters;
 /**
  * A cluster of nodes in one thread. Machines 0 to n−1 are the validators, then come observers, then twins: second
  * machines that hold the keys of validator 0, 1, … and so make these faulty. The validators after those with a twin are
- * the villains. All are down at first.
+ * the Byzantine validators. All are down at first.
  */
 public final class SimCluster {
     /**
@@ -26,23 +26,23 @@ public final class SimCluster {
      * @param validators number of validators
      * @param observers number of nodes that only follow
      * @param twins number of validators whose keys two machines hold
-     * @param villains names of the ways in which further validators are faulty on purpose, see {@link SimEngine}
+     * @param byzantine names of the ways in which further validators are faulty on purpose, see {@link SimEngine}
      * @param parameters the ledger's settings
      * @param engine the engine's name
      */
     public record Shape(
-            int validators, int observers, int twins, List<String> villains, Parameters parameters, String engine) {
+            int validators, int observers, int twins, List<String> byzantine, Parameters parameters, String engine) {
         /** Copies the list. */
         public Shape {
-            villains = List.copyOf(villains);
-            if (twins + villains.size() > validators) {
+            byzantine = List.copyOf(byzantine);
+            if (twins + byzantine.size() > validators) {
                 throw new IllegalArgumentException("more faulty validators than validators");
             }
         }
 
         /** How many validators are faulty on purpose. */
         public int faulty() {
-            return twins + villains.size();
+            return twins + byzantine.size();
         }
 
         int machines() {
@@ -204,7 +204,7 @@ public final class SimCluster {
                 new SimTransport(network, machine.number(), life),
                 life,
                 crypto,
-                villainOn(machine.number()),
+                behaviourOn(machine.number()),
                 probe));
     }
 
@@ -229,10 +229,10 @@ public final class SimCluster {
         return new NodeId(SimCrypto.nodeKey(identityOf(machine)).publicKey());
     }
 
-    private Optional<String> villainOn(int machine) {
-        int villain = machine - shape.twins();
-        return villain >= 0 && villain < shape.villains().size()
-                ? Optional.of(shape.villains().get(villain))
+    private Optional<String> behaviourOn(int machine) {
+        int behaviour = machine - shape.twins();
+        return behaviour >= 0 && behaviour < shape.byzantine().size()
+                ? Optional.of(shape.byzantine().get(behaviour))
                 : Optional.empty();
     }
 

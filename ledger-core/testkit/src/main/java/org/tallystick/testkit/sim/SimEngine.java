@@ -34,21 +34,22 @@ public interface SimEngine {
     }
 
     /** The ways in which its validators can be faulty. */
-    default List<ByzantineBehaviour> villains() {
+    default List<ByzantineBehaviour> byzantine() {
         return List.of(new Silent(), new Withholding(), new Lying());
     }
 
     /**
-     * The villain with a name.
+     * The Byzantine behaviour with a name.
      *
      * @throws IllegalArgumentException with all names, if there is none
      */
-    default ByzantineBehaviour villain(String name) {
-        return villains().stream()
-                .filter(villain -> villain.name().equals(name))
+    default ByzantineBehaviour behaviour(String name) {
+        return byzantine().stream()
+                .filter(behaviour -> behaviour.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no villain \"" + name + "\"; known are "
-                        + villains().stream().map(ByzantineBehaviour::name).toList()));
+                .orElseThrow(() -> new IllegalArgumentException("there is no Byzantine behaviour \"" + name
+                        + "\"; known are "
+                        + byzantine().stream().map(ByzantineBehaviour::name).toList()));
     }
 
     /** Whether the engine promises to name the culprits of a fork, see {@link #witness}. */

@@ -44,7 +44,7 @@ public interface SimNodes {
      * @param transport its way to the others
      * @param runtime its time, threads and chance
      * @param crypto makes and checks all signatures
-     * @param villain in what way it is faulty on purpose, if it is
+     * @param behaviour in what way it is faulty on purpose, if it is
      * @param probe listens to the engine; may be null
      */
     record Parts(
@@ -58,6 +58,6 @@ public interface SimNodes {
             Transport transport,
             SimRuntime runtime,
             SimCrypto crypto,
-            Optional<String> villain,
+            Optional<String> behaviour,
             SimProbe probe) {}
 }

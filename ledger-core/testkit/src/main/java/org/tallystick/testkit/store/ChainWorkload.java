@@ -57,7 +57,7 @@ public final class ChainWorkload {
                 EncodedReceipts.of(receipts),
                 changes,
                 parent.tree().with(Execution.treeChanges(changes)),
-                parent.outlook());
+                parent.epochInfo());
         BlockHeader before = parent.header();
         BlockHeader header = new BlockHeader(
                 before.chainId(),
@@ -84,7 +84,7 @@ public final class ChainWorkload {
                 EncodedReceipts.NONE,
                 Map.of(),
                 parent.tree(),
-                new EpochInfo(next, parent.outlook().boundary()));
+                new EpochInfo(next, parent.epochInfo().boundary()));
         BlockHeader header = new BlockHeader(
                 before.chainId(),
                 parent.height() + 1,

@@ -24,7 +24,7 @@ public final class Coverage {
         if (scenario.shape().twins() > 0) {
             kinds.add("faulty: twins " + scenario.shape().twins());
         }
-        scenario.shape().villains().forEach(villain -> kinds.add("faulty: " + villain));
+        scenario.shape().byzantine().forEach(behaviour -> kinds.add("faulty: " + behaviour));
         if (scenario.rogue()) {
             kinds.add("rogue client");
         }

@@ -12,7 +12,7 @@ import org.tallystick.testkit.sim.SimOutage;
 /**
  * Makes a failing scenario smaller, one thing at a time, as long as it fails in the same way (after Zeller and
  * Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): halves of the faults are left out, then single
- * ones, then villains, observers and clients, then what is left is shortened. The same scenario gives the same result.
+ * ones, then Byzantine validators, observers and clients, then what is left is shortened. The same scenario gives the same result.
  */
 final class Shrinker {
     private final Function<Scenario, Optional<String>> violation;
@@ -90,10 +90,10 @@ final class Shrinker {
         boolean any = false;
         SimCluster.Shape shape = best.shape();
         if (shape.observers() > 0) {
-            any |= accept(withShape(shape.validators(), 0, shape.twins(), shape.villains()));
+            any |= accept(withShape(shape.validators(), 0, shape.twins(), shape.byzantine()));
         }
-        for (int i = 0; i < best.shape().villains().size(); i++) {
-            List<String> fewer = new ArrayList<>(best.shape().villains());
+        for (int i = 0; i < best.shape().byzantine().size(); i++) {
+            List<String> fewer = new ArrayList<>(best.shape().byzantine());
             fewer.remove(i);
             any |= accept(withShape(
                     best.shape().validators(),
@@ -106,26 +106,26 @@ final class Shrinker {
                     best.shape().validators(),
                     best.shape().observers(),
                     best.shape().twins() - 1,
-                    best.shape().villains()));
+                    best.shape().byzantine()));
         }
         if (best.shape().validators() > 4) {
             any |= accept(withShape(
                     4,
                     best.shape().observers(),
                     best.shape().twins(),
-                    best.shape().villains()));
+                    best.shape().byzantine()));
         }
         return any;
     }
 
     /** With another cluster, and without the faults that strike machines it does not have. */
-    private Scenario withShape(int validators, int observers, int twins, List<String> villains) {
+    private Scenario withShape(int validators, int observers, int twins, List<String> byzantine) {
         SimCluster.Shape old = best.shape();
-        if (twins + villains.size() > validators) {
+        if (twins + byzantine.size() > validators) {
             return best;
         }
         SimCluster.Shape shape =
-                new SimCluster.Shape(validators, observers, twins, villains, old.parameters(), old.engine());
+                new SimCluster.Shape(validators, observers, twins, byzantine, old.parameters(), old.engine());
         List<SimFault> faults = best.faults().stream()
                 .filter(fault -> fault.machine() < validators + observers + twins)
                 .toList();

@@ -29,7 +29,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** A transport takes nothing from its host that it does not give back. */
 @Timeout(60)
-class LifeCycleTest extends TransportTestBase {
+class LifecycleTest extends TransportTestBase {
     @Test
     void aPortInUseIsNamedAndNothingIsLeftBehind() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
