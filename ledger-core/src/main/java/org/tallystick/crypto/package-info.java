@@ -1,2 +1,2 @@
-/** Hashes, keys, signatures and Merkle trees. All signature providers give the same verdict on every input. */
+/** Hashes, keys and signatures. All signature providers give the same verdict on every input. */
 package org.tallystick.crypto;

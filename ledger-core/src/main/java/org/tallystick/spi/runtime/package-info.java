@@ -1,5 +1,4 @@
 /**
- * Time, randomness, executors and meters as injected services. The only place that touches the real ones is the system
- * implementation in this package.
+ * Time, randomness, executors and meters as injected services. Only the node's own implementation touches the real ones.
  */
 package org.tallystick.spi.runtime;
