@@ -72,7 +72,9 @@
     <acceptance.excluded>on-demand</acceptance.excluded>
 
     <!-- The warnings that refuse the build; see the profile "gates". -->
-    <lint>-Xlint:all,-processing,-serial,-try</lint>
+    <lint>-Xlint:all,-processing,-serial,-try,-missing-explicit-ctor${lint.of.module}</lint>
+    <!-- Further warnings that one module switches off, each after a comma. -->
+    <lint.of.module />
     <!-- The compiler stops at the first; to see all of them, use -Dwerror=-g. -->
     <werror>-Werror</werror>
     <!-- Error Prone refuses on warnings too, except for a few that are a matter of taste. -->
@@ -377,6 +379,15 @@
             <parameters>true</parameters>
             <proc>none</proc>
           </configuration>
+          <executions>
+            <execution>
+              <!-- Tests are compiled and run on the class path. ModulePathIT tries the module path. -->
+              <id>default-testCompile</id>
+              <configuration>
+                <useModulePath>false</useModulePath>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -385,6 +396,7 @@
           <configuration>
             <forkCount>${test.processes}</forkCount>
             <argLine>${test.flags}</argLine>
+            <useModulePath>false</useModulePath>
           </configuration>
         </plugin>
         <plugin>
@@ -394,6 +406,7 @@
           <configuration>
             <forkCount>${test.processes}</forkCount>
             <argLine>${test.flags}</argLine>
+            <useModulePath>false</useModulePath>
             <!-- The classes, not the jar: tests find contracts and resources as those of the fast tier do. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <excludedGroups>${acceptance.excluded}</excludedGroups>
@@ -403,13 +416,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar.plugin.version}</version>
-          <configuration>
-            <archive>
-              <manifestEntries>
-                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
-              </manifestEntries>
-            </archive>
-          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -755,7 +761,7 @@
         <jdk>[21,)</jdk>
       </activation>
       <properties>
-        <lint>-Xlint:all,-processing,-serial,-try,-this-escape</lint>
+        <lint>-Xlint:all,-processing,-serial,-try,-missing-explicit-ctor,-this-escape${lint.of.module}</lint>
       </properties>
     </profile>
     <profile>

@@ -4,6 +4,10 @@
 <!-- Rules for main sources. The formatter owns the layout; these are about what a reader needs. -->
 <module name="Checker">
   <property name="charset" value="UTF-8" />
+  <!-- Checkstyle cannot parse a module's descriptor. -->
+  <module name="BeforeExecutionExclusionFileFilter">
+    <property name="fileNamePattern" value="module-info\.java$" />
+  </module>
   <module name="FileLength">
     <property name="max" value="500" />
     <property name="fileExtensions" value="java" />

@@ -15,7 +15,6 @@
 
   <properties>
     <test.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtallystick.node.flags=-XX:TieredStopAtLevel=1</test.tuning>
-    <module.name>org.tallystick.benchmarks</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

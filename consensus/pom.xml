@@ -13,10 +13,6 @@
   <name>Tallystick: consensus</name>
   <description>The consensus engines, each a pure state machine.</description>
 
-  <properties>
-    <module.name>org.tallystick.consensus</module.name>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

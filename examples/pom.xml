@@ -15,7 +15,6 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <module.name>org.tallystick.examples</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <protobuf.version>${newest.protobuf.version}</protobuf.version>
   </properties>

@@ -19,7 +19,6 @@
     <!-- gates.xml makes these checks while this module is being compiled. -->
     <spotless.check.skip>true</spotless.check.skip>
     <checkstyle.skip>true</checkstyle.skip>
-    <module.name>org.tallystick.core</module.name>
   </properties>
 
   <dependencies>

@@ -13,10 +13,6 @@
   <name>Tallystick: p2p</name>
   <description>The Netty transport behind the transport extension point.</description>
 
-  <properties>
-    <module.name>org.tallystick.p2p</module.name>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -13,10 +13,6 @@
   <name>Tallystick: storage</name>
   <description>The RocksDB store behind the storage extension point.</description>
 
-  <properties>
-    <module.name>org.tallystick.storage</module.name>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

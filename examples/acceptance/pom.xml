@@ -15,8 +15,7 @@
   <description>Tests in a browser, and with the programs that users point at a gateway.</description>
 
   <properties>
-    <module.name>org.tallystick.acceptance</module.name>
-    <lint>-Xlint:all,-processing,-serial,-try,-classfile</lint>
+    <lint.of.module>,-classfile</lint.of.module>
     <maven.deploy.skip>true</maven.deploy.skip>
     <test.tuning>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>
   </properties>

@@ -15,7 +15,6 @@
   <description>Kindpakket, Stadjerspas and school costs: an application for a town.</description>
 
   <properties>
-    <module.name>org.tallystick.examples.municipality</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <protobuf.version>${newest.protobuf.version}</protobuf.version>
     <test.tuning>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>

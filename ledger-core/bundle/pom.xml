@@ -16,7 +16,6 @@
   <description>Collects the published artifacts in one file for Maven Central.</description>
 
   <properties>
-    <module.name>org.tallystick.bundle</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -14,10 +14,6 @@
   <name>Tallystick: contracts</name>
   <description>Contracts for reuse that are not built into every ledger.</description>
 
-  <properties>
-    <module.name>org.tallystick.contracts</module.name>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -14,10 +14,6 @@
   <name>Tallystick: node</name>
   <description>A node as a program, and the settings that it shares with the Spring Boot starter.</description>
 
-  <properties>
-    <module.name>org.tallystick.node</module.name>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

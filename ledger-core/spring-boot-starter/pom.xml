@@ -16,10 +16,9 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <module.name>org.tallystick.spring</module.name>
     <flyway.version>11.7.2</flyway.version>
-    <!-- Spring's classes name annotations that it does not bring. -->
-    <lint>-Xlint:all,-processing,-serial,-try,-classfile</lint>
+    <!-- Spring's classes name annotations that it does not bring; ours name Spring's, which the application brings. -->
+    <lint.of.module>,-classfile,-exports</lint.of.module>
   </properties>
 
   <dependencies>

@@ -15,7 +15,8 @@
   <description>Tests contracts, engines, stores and transports, alone and in simulated clusters.</description>
 
   <properties>
-    <module.name>org.tallystick.testkit</module.name>
+    <!-- What only this project's tests use shows internal types and those of optional libraries. -->
+    <lint.of.module>,-exports</lint.of.module>
   </properties>
 
   <dependencies>
@@ -57,6 +58,30 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The descriptor stands apart, because the core compiles src/main/java as a part of its own tests. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>${build-helper.plugin.version}</version>
+        <executions>
+          <execution>
+            <id>module-descriptor</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/main/module</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>

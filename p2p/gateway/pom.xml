@@ -16,7 +16,6 @@
 
   <properties>
     <test.processes>2</test.processes>
-    <module.name>org.tallystick.gateway</module.name>
   </properties>
 
   <dependencies>

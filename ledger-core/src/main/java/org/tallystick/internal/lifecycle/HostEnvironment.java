@@ -57,7 +57,7 @@ public final class HostEnvironment {
         for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
             if (cause instanceof IllegalCallerException) {
                 return Optional.of("the Java runtime denies native access, which the store needs: start java with"
-                        + " --enable-native-access=ALL-UNNAMED");
+                        + " --enable-native-access=ALL-UNNAMED, or =rocksdbjni on the module path");
             }
             if (cause instanceof NoClassDefFoundError
                     || cause instanceof IncompatibleClassChangeError
@@ -72,7 +72,8 @@ public final class HostEnvironment {
     private static String lacking(String fault) {
         for (Library library : LIBRARIES) {
             if (fault.replace('.', '/').contains(library.packages)) {
-                URL found = HostEnvironment.class.getResource("/" + library.packages + library.probe + ".class");
+                URL found =
+                        HostEnvironment.class.getClassLoader().getResource(library.packages + library.probe + ".class");
                 return library.needed + " or later is needed, and the class path has " + found
                         + ": set the Maven property " + library.property + " (" + fault + ")";
             }

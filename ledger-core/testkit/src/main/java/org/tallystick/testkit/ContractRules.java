@@ -80,11 +80,9 @@ public final class ContractRules {
     /** Whether a class belongs to the contract; if so, it will be read. */
     private boolean reach(Class<?> used) {
         CodeSource jar = contract.getProtectionDomain().getCodeSource();
-        boolean own = !used.isArray()
-                && (used.getPackageName().equals(contract.getPackageName())
-                        || jar != null
-                                && jar.equals(used.getProtectionDomain().getCodeSource())
-                                && DeterministicApi.insteadOf(used) == null);
+        boolean samePackage = used.getPackageName().equals(contract.getPackageName());
+        boolean sameJar = jar != null && jar.equals(used.getProtectionDomain().getCodeSource());
+        boolean own = !used.isArray() && (samePackage || (sameJar && DeterministicApi.insteadOf(used) == null));
         if (own && reached.add(used)) {
             unread.add(used);
         }
@@ -248,9 +246,11 @@ public final class ContractRules {
 
         @Override
         public void visitInsn(int opcode) {
-            if (opcode >= Opcodes.FCONST_0 && opcode <= Opcodes.DCONST_1
-                    || opcode >= Opcodes.IADD && opcode <= Opcodes.DNEG && opcode % 4 > 1
-                    || opcode >= Opcodes.I2F && opcode <= Opcodes.D2F && opcode != Opcodes.L2I) {
+            boolean constant = opcode >= Opcodes.FCONST_0 && opcode <= Opcodes.DCONST_1;
+            // Each operation has four opcodes in a row: for int, long, float and double.
+            boolean arithmetic = opcode >= Opcodes.IADD && opcode <= Opcodes.DNEG && opcode % 4 > 1;
+            boolean conversion = opcode >= Opcodes.I2F && opcode <= Opcodes.D2F && opcode != Opcodes.L2I;
+            if (constant || arithmetic || conversion) {
                 find("floating point", EXACT);
             } else if (opcode == Opcodes.MONITORENTER) {
                 find("synchronized", ALONE);

@@ -92,7 +92,7 @@ final class DeterministicApi {
     /** What to use instead of a class; empty when it is allowed, null when the table does not have it. */
     static String insteadOf(Class<?> type) {
         String name = type.getName().replace('$', '.');
-        if (type.isArray() || name.startsWith("java.") && Throwable.class.isAssignableFrom(type)) {
+        if (type.isArray() || (name.startsWith("java.") && Throwable.class.isAssignableFrom(type))) {
             return "";
         }
         while (!RULES.containsKey(name) && name.contains(".")) {

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
@@ -69,12 +70,22 @@ final class ElsewhereLoader extends ClassLoader {
             return newInstance(loadClass(contract.getClass().getName()), contract);
         } catch (ClassNotFoundException e) {
             throw new IllegalArgumentException("the class file of a contract must be on the class path", e);
-        } catch (ReflectiveOperationException | IllegalArgumentException e) {
+        } catch (ReflectiveOperationException | IllegalArgumentException | InaccessibleObjectException e) {
             return contract;
         }
     }
 
+    /** On the module path, a copy of a built-in contract could not reach the internal packages of the core. */
+    private static boolean isInNamedCore(String name) {
+        Module core = Contract.class.getModule();
+        int lastDot = name.lastIndexOf('.');
+        return core.isNamed() && lastDot > 0 && core.getPackages().contains(name.substring(0, lastDot));
+    }
+
     private boolean isCopied(String name) {
+        if (isInNamedCore(name)) {
+            return false;
+        }
         if (name.equals(ConfigChanges.class.getName())) {
             return true; // part of the governance contract outside its package; it must see the copied records
         }
@@ -136,6 +147,17 @@ final class ElsewhereLoader extends ClassLoader {
         }
     }
 
+    /** Whether a method of the JDK returns the time, a clock, or a collection whose order is not specified. */
+    private static boolean returnsWhatDiffers(int opcode, String owner, String called) {
+        if (owner.startsWith("java/time/")) {
+            return called.equals("now") || called.startsWith("system");
+        }
+        if (owner.equals("java/util/stream/Stream") && called.equals("collect")) {
+            return true;
+        }
+        return owner.startsWith("java/util/") && opcode == Opcodes.INVOKESTATIC && Changed.isMade(called);
+    }
+
     /** Sends what differs from node to node through {@link Elsewhere}. */
     private static final class Changed extends ClassVisitor {
         private String parent;
@@ -180,9 +202,7 @@ final class ElsewhereLoader extends ClassLoader {
                     super.visitMethodInsn(opcode, target, called, type, isInterface);
                     if (owner.equals("java/lang/System") && type.equals("()J")) {
                         through("later", "(J)J");
-                    } else if (owner.startsWith("java/time/") && (called.equals("now") || called.startsWith("system"))
-                            || owner.startsWith("java/util/") && opcode == Opcodes.INVOKESTATIC && isMade(called)
-                            || owner.equals("java/util/stream/Stream") && called.equals("collect")) {
+                    } else if (returnsWhatDiffers(opcode, owner, called)) {
                         through("other", "(Ljava/lang/Object;)Ljava/lang/Object;");
                         super.visitTypeInsn(
                                 Opcodes.CHECKCAST, Type.getReturnType(type).getInternalName());

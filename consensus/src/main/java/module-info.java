@@ -1,0 +1,8 @@
+/** The consensus engines {@code bft}, {@code poa} and {@code pow}. */
+module org.tallystick.consensus {
+    requires transitive org.tallystick.core;
+
+    exports org.tallystick.consensus.bft;
+    exports org.tallystick.consensus.poa;
+    exports org.tallystick.consensus.pow;
+}

@@ -1,0 +1,200 @@
+package org.tallystick.examples.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application that is a named module, with the libraries and the test kit on the module path. */
+@Timeout(180)
+class ModulePathIT {
+    private static final String QUICKSTART = "org/tallystick/examples/quickstart/";
+
+    /** As the quickstart has it. */
+    private static final String DESCRIPTOR = """
+            module example {
+                requires org.tallystick.consensus;
+                requires org.tallystick.p2p;
+                requires org.tallystick.storage;
+
+                opens org.tallystick.examples.quickstart; // the package of your contracts
+            }
+            """;
+
+    private static final String FURTHER_MODULES = """
+            requires com.h2database;
+            requires org.assertj.core;
+            requires org.tallystick.contracts;
+            requires org.tallystick.node;
+            requires org.tallystick.testkit;
+            """;
+
+    /** Uses what depends on reflection or on resources: these fail at run time only. */
+    private static final String PROGRAM = """
+            package org.tallystick.examples.quickstart;
+
+            import java.net.URI;
+            import java.nio.file.Path;
+            import java.security.SecureRandom;
+            import java.time.Instant;
+            import org.tallystick.api.Ledger;
+            import org.tallystick.consensus.bft.BftEngine;
+            import org.tallystick.contract.token.TokenContract;
+            import org.tallystick.contracts.entitlement.Entitlement;
+            import org.tallystick.crypto.Identity;
+            import org.tallystick.crypto.PrivateKey;
+            import org.tallystick.gateway.HttpGateway;
+            import org.tallystick.model.Amount;
+            import org.tallystick.model.Genesis;
+            import org.tallystick.p2p.NettyTransport;
+            import org.tallystick.projection.SqlProjection;
+            import org.tallystick.storage.rocksdb.RocksDbStorage;
+            import org.tallystick.testkit.ContractBench;
+            import org.tallystick.testkit.ContractRules;
+
+            public class Everything {
+                public static void main(String[] words) throws Exception {
+                    Quickstart.main(words);
+                    new GuestbookTest().anEntryCanBeRead();
+                    new GuestbookTest().anAccountWritesOnce();
+                    new GuestbookTest().itIsTheSameOnEveryNode();
+
+                    ContractRules.check(new Entitlement());
+                    new ContractBench(new Entitlement());
+                    ContractBench token = new ContractBench(new TokenContract());
+                    token.call(token.account("alice"), new TokenContract.Issue("EUR", token.account("bob"), Amount.of(1)));
+
+                    Identity identity = Identity.openOrCreate(Path.of("keys"), "a passphrase".toCharArray());
+                    Genesis genesis = Genesis.builder("modular", BftEngine.NAME, Instant.parse("2026-01-01T00:00:00Z"))
+                            .validator(identity.validator("first"))
+                            .contract(new Guestbook().ref())
+                            .build();
+                    HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
+                    try (Ledger ledger = Ledger.builder()
+                            .genesis(genesis)
+                            .identity(identity)
+                            .storage(RocksDbStorage.at(Path.of("store")))
+                            .transport(NettyTransport.listen("127.0.0.1", 0))
+                            .engine(new BftEngine())
+                            .contract(new Guestbook())
+                            .service(SqlProjection.embedded(Path.of(".")))
+                            .service(gateway)
+                            .open()) {
+                        long entry = ledger.account(PrivateKey.generate(new SecureRandom()))
+                                .call(new Guestbook.Write("Hello"))
+                                .get()
+                                .resultOrThrow();
+                        System.out.println("Entry " + entry + " was written in " + Ledger.class.getModule());
+                        URI page = gateway.uri().resolve("/");
+                        System.out.println(new String(page.toURL().openStream().readAllBytes()));
+                    }
+                }
+            }
+            """;
+
+    @TempDir
+    private Path directory;
+
+    /** The libraries of this test, without the examples' own classes and without the test runner. */
+    private static List<Path> libraries() {
+        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        Path ownClasses = Path.of("target").toAbsolutePath();
+        return Stream.of(classPath.split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> !entry.startsWith(ownClasses))
+                .toList();
+    }
+
+    private static String modulePath() {
+        return libraries().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    @Test
+    void theQuickstartRunsTogetherWithTheTestKit() throws Exception {
+        Path classes = directory.resolve("classes");
+        String complaints = compile(
+                classes,
+                write("module-info.java", DESCRIPTOR.replace("    opens", FURTHER_MODULES + "opens")),
+                write("Everything.java", PROGRAM),
+                Path.of("src/main/java", QUICKSTART, "Quickstart.java"),
+                Path.of("src/main/java", QUICKSTART, "Guestbook.java"),
+                Path.of("src/test/java", QUICKSTART, "GuestbookTest.java"));
+        assertThat(complaints).isEmpty();
+
+        assertThat(run(classes, "Everything"))
+                .contains("Block 1 is final", "Entry 1 was written in module org.tallystick.core", "<html")
+                .doesNotContain("Exception", "ERROR");
+    }
+
+    @Test
+    void theQuickstartNeedsOnlyTheModulesThatItsDocumentNames() throws Exception {
+        Path classes = directory.resolve("classes");
+        Path quickstart = Path.of("src/main/java", QUICKSTART, "Quickstart.java");
+        assertThat(compile(classes, write("module-info.java", DESCRIPTOR), quickstart))
+                .isEmpty();
+
+        assertThat(run(classes, "Quickstart")).contains("Block 1 is final");
+    }
+
+    @Test
+    void eachLibraryIsANamedModuleThatKeepsItsInternalPackagesFromApplications() {
+        List<ModuleDescriptor> modules = ModuleFinder.of(libraries().toArray(Path[]::new)).findAll().stream()
+                .map(ModuleReference::descriptor)
+                .filter(module -> module.name().contains("tallystick"))
+                .toList();
+
+        assertThat(modules).hasSize(9).noneMatch(ModuleDescriptor::isAutomatic);
+        assertThat(modules.stream().flatMap(module -> module.exports().stream()))
+                .filteredOn(export -> export.source().contains(".internal"))
+                .isNotEmpty()
+                .allMatch(ModuleDescriptor.Exports::isQualified);
+    }
+
+    private Path write(String name, String source) throws IOException {
+        return Files.writeString(directory.resolve(name), source);
+    }
+
+    /** Returns what the compiler printed. */
+    private static String compile(Path classes, Path... sources) {
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString(), "-p", modulePath()));
+        Stream.of(sources).map(Path::toString).forEach(arguments::add);
+        StringWriter complaints = new StringWriter();
+        PrintWriter out = new PrintWriter(complaints, true);
+        ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments.toArray(String[]::new));
+        return complaints.toString();
+    }
+
+    /** Returns what the program printed. */
+    private String run(Path classes, String mainClass) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx512m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-p",
+                        classes + File.pathSeparator + modulePath(),
+                        "-m",
+                        "example/" + QUICKSTART.replace('/', '.') + mainClass)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+}

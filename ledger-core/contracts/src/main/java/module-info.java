@@ -1,0 +1,11 @@
+/** Contracts for reuse that are not built into every ledger. */
+@SuppressWarnings("module") // only tests bring the test kit
+module org.tallystick.contracts {
+    requires transitive org.tallystick.core;
+
+    exports org.tallystick.contracts.entitlement;
+
+    opens org.tallystick.contracts.entitlement to
+            org.tallystick.core,
+            org.tallystick.testkit;
+}

@@ -1,0 +1,24 @@
+/** A node from one list of settings, a cluster of them for tests, and the program {@code tallystick}. */
+@SuppressWarnings("requires-automatic") // PostgreSQL's driver has no descriptor
+module org.tallystick.node {
+    requires transitive org.tallystick.core;
+    requires transitive org.tallystick.consensus;
+    requires transitive org.tallystick.gateway;
+    requires transitive org.tallystick.p2p;
+    requires transitive org.tallystick.projection;
+    requires transitive org.tallystick.storage;
+    requires java.logging;
+    requires org.objectweb.asm;
+    requires org.slf4j;
+
+    // Only the program needs these.
+    requires static info.picocli;
+    requires static java.naming;
+    requires static org.postgresql.jdbc;
+
+    exports org.tallystick.node;
+    exports org.tallystick.node.cluster;
+
+    opens org.tallystick.node.cli to
+            info.picocli;
+}

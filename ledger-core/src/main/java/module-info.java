@@ -1,0 +1,81 @@
+/**
+ * The API, the model, the built-in contracts, the SPIs, and the node behind them.
+ *
+ * <p>A module with contracts must open their packages to this one, which constructs and reads their records.
+ */
+@SuppressWarnings({"module", "requires-automatic"}) // our other modules are built later; protobuf has no descriptor
+module org.tallystick.core {
+    requires com.google.protobuf;
+    requires java.logging;
+    requires org.bouncycastle.pkix;
+    requires org.bouncycastle.provider;
+    requires org.bouncycastle.util;
+    requires org.objectweb.asm;
+    requires org.slf4j;
+
+    exports org.tallystick.api;
+    exports org.tallystick.codec;
+    exports org.tallystick.contract;
+    exports org.tallystick.contract.access;
+    exports org.tallystick.contract.accounts;
+    exports org.tallystick.contract.attachments;
+    exports org.tallystick.contract.governance;
+    exports org.tallystick.contract.members;
+    exports org.tallystick.contract.registry;
+    exports org.tallystick.contract.token;
+    exports org.tallystick.crypto;
+    exports org.tallystick.model;
+    exports org.tallystick.proof;
+    exports org.tallystick.schema;
+    exports org.tallystick.spi.consensus;
+    exports org.tallystick.spi.runtime;
+    exports org.tallystick.spi.storage;
+    exports org.tallystick.spi.transport;
+
+    // For the other modules of Tallystick only. Nothing in these packages is promised to stay.
+    exports org.tallystick.internal.chain to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.codec to
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.projection,
+            org.tallystick.spring,
+            org.tallystick.testkit;
+    exports org.tallystick.internal.contract to
+            org.tallystick.node,
+            org.tallystick.testkit;
+    exports org.tallystick.internal.crypto to
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.p2p,
+            org.tallystick.projection,
+            org.tallystick.spring,
+            org.tallystick.storage,
+            org.tallystick.testkit;
+    exports org.tallystick.internal.execution to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.files to
+            org.tallystick.storage;
+    exports org.tallystick.internal.mempool to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.node to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.runtime to
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.projection,
+            org.tallystick.spring,
+            org.tallystick.storage,
+            org.tallystick.testkit;
+    exports org.tallystick.internal.schema to
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.projection,
+            org.tallystick.testkit;
+    exports org.tallystick.internal.state to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.sync to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.trie to
+            org.tallystick.testkit;
+}

@@ -1,0 +1,13 @@
+/** The HTTP gateway of a node, with its page, its metrics and the JavaScript client. */
+module org.tallystick.gateway {
+    requires transitive org.tallystick.core;
+    requires io.netty.buffer;
+    requires io.netty.codec;
+    requires io.netty.codec.http;
+    requires io.netty.common;
+    requires io.netty.handler;
+    requires io.netty.transport;
+    requires org.slf4j;
+
+    exports org.tallystick.gateway;
+}

@@ -1,0 +1,11 @@
+/** Writes the tables and events of a ledger into PostgreSQL or H2. */
+@SuppressWarnings("requires-automatic") // H2 has no descriptor
+module org.tallystick.projection {
+    requires transitive org.tallystick.core;
+    requires transitive java.sql;
+    requires org.slf4j;
+    requires static com.h2database;
+    requires static java.naming;
+
+    exports org.tallystick.projection;
+}
