@@ -2,7 +2,6 @@ package org.tallystick.benchmarks.cluster;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.benchmarks.cluster.chaos.Chaos;
 import org.tallystick.benchmarks.cluster.chaos.ClusterCheck;
 import org.tallystick.benchmarks.cluster.chaos.Verdict;
@@ -29,8 +27,6 @@ import org.tallystick.benchmarks.cluster.load.TransferFactory;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
-import org.tallystick.benchmarks.cluster.node.NodeArguments;
-import org.tallystick.benchmarks.cluster.node.NodeCommand;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.benchmarks.cluster.node.NodeQuestions;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
@@ -69,13 +65,7 @@ final class ClusterRun implements AutoCloseable {
         this.options = options;
         this.setup = setup;
         this.random = new Random(options.seed());
-        List<NodeHandle> nodes = new ArrayList<>();
-        for (int i = 0; i < options.nodes(); i++) {
-            NodeArguments arguments = setup.node(i, options.crypto());
-            nodes.add(new NodeHandle(
-                    i, arguments, NodeCommand.of(arguments, setup.libraries()), setup.passphrase(), desk));
-        }
-        cluster = new Cluster(nodes);
+        cluster = new Cluster(setup, options.crypto(), desk);
         progress = new Progress(cluster, meter, err, options.terminal());
     }
 
@@ -100,7 +90,7 @@ final class ClusterRun implements AutoCloseable {
         byte[] secret = setup.accountSecret();
         treasury = LoadAccount.derive(secret, LoadAccount.TREASURY, options.crypto());
         accounts = LoadAccount.derive(secret, 0, setup.accounts(), options.crypto());
-        Hash chainId = GenesisCodec.chainId(GenesisFile.load(setup.genesis()));
+        Hash chainId = GenesisCodec.chainId(setup.cluster().genesis());
         factory = new TransferFactory(chainId, treasury.id(), TRANSFER_LIFETIME.toMillis(), options.payload());
     }
 
@@ -268,8 +258,7 @@ final class ClusterRun implements AutoCloseable {
     private long diskBytes() throws IOException {
         long sum = 0;
         for (NodeHandle node : cluster.nodes()) {
-            Path store = node.arguments().store();
-            sum += ProcessUsage.directoryBytes(store);
+            sum += ProcessUsage.directoryBytes(node.store());
         }
         return sum;
     }

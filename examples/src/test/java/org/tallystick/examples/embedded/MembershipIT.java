@@ -171,7 +171,6 @@ class MembershipIT {
                 .maxLanes(2)
                 .build();
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
-
             TokenLedger.issue(
                     TokenLedger.newAccount(cluster.node(0))); // a first block, from whose time proposals count
             cluster.decide(new Change.SetParameters(lower));

@@ -24,7 +24,6 @@ class PeerPlacesIT {
 
     @Test
     void strangersDoNotKeepAMembersNodeOut(@TempDir Path directory) {
-
         try (LocalCluster cluster = TokenLedger.in(directory)
                 .validators(1)
                 .observers(1)

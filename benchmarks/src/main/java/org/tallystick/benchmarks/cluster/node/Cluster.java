@@ -8,16 +8,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.control.NodeReport;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.node.cluster.LocalCluster;
 
-/** The nodes of a cluster, each a process of its own. Closing it stops those that it started, and no others. */
+/** The load generator's view of a {@link LocalCluster} whose nodes are processes: their links, reports and processor time. */
 public final class Cluster implements AutoCloseable {
+    private final LocalCluster local;
     private final List<NodeHandle> nodes;
 
-    public Cluster(List<NodeHandle> nodes) {
-        this.nodes = List.copyOf(nodes);
+    /** Starts no node yet. The listener hears the answers of all nodes. */
+    public Cluster(ClusterSetup setup, SignatureProvider crypto, NodeLink.Listener listener) {
+        this.local = setup.cluster();
+        this.nodes = IntStream.range(0, local.size())
+                .mapToObj(index -> new NodeHandle(local, index, setup.command(index, crypto), listener))
+                .toList();
     }
 
     public List<NodeHandle> nodes() {
@@ -142,18 +150,7 @@ public final class Cluster implements AutoCloseable {
     /** Stops all nodes in good order and returns when they are gone. */
     @Override
     public void close() {
-        nodes.forEach(NodeHandle::stop);
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        boolean interrupted = false;
-        for (NodeHandle node : nodes) {
-            try {
-                node.awaitStopped(Math.max(1, end - System.nanoTime()));
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        nodes.forEach(NodeHandle::retire);
+        local.close();
     }
 }

@@ -4,43 +4,48 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.List;
+import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.benchmarks.cluster.control.ControlHandler;
 import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.model.Genesis;
-import org.tallystick.p2p.NettyTransport;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * One node of the cluster, in a process of its own. Its standard input begins with the passphrase of its keys; requests
- * follow, and their answers go to standard output. When the input ends, so does the node: nodes never outlive the load
- * generator. The only port that it opens is the one for its peers.
+ * One node of the cluster, in a process of its own. Requests come on its standard input, and their answers go to its standard
+ * output. When the input ends, so does the node: nodes never outlive the load generator.
  */
 public final class ClusterNode {
+    /** In the place of the page's port, for a node that opens only the port for its peers. */
+    static final int NO_PAGE = 0;
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
+    private static final int INPUT_BUFFER_BYTES = 64 << 10;
 
     private ClusterNode() {}
 
-    /** Runs a node until its standard input ends; exits with 0 then, and with 1 when it cannot be opened. */
+    /**
+     * Runs a node until its standard input ends; exits with 0 then, and with 1 when it cannot be opened.
+     *
+     * @param words the cluster's directory, the node's index, the signature provider, and the port of the page
+     */
     public static void main(String[] words) {
         FileOutputStream answers = new FileOutputStream(FileDescriptor.out);
         System.setOut(System.err); // nothing else may get between the answers
         int code = 0;
         try {
-            DataInputStream requests = new DataInputStream(new BufferedInputStream(System.in, 64 << 10));
-            Ledger ledger = open(NodeArguments.parse(words), requests.readUTF().toCharArray());
+            LocalCluster cluster = LocalCluster.attach(Path.of(words[0]));
+            int index = Integer.parseInt(words[1]);
+            Ledger ledger = open(cluster, index, SignatureProvider.valueOf(words[2]), Integer.parseInt(words[3]));
             // Also when a terminal sends Ctrl-C to all processes in front.
             Runtime.getRuntime().addShutdownHook(new Thread(ledger::close));
-            new ControlHandler(ledger, NodeArguments.parse(words).directory()).serve(requests, answers);
+            DataInputStream requests = new DataInputStream(new BufferedInputStream(System.in, INPUT_BUFFER_BYTES));
+            new ControlHandler(ledger, cluster.directory(index)).serve(requests, answers);
         } catch (Exception e) {
             LOG.error("the node cannot run", e);
             System.err.println(e.getMessage() == null ? e.toString() : e.getMessage());
@@ -49,25 +54,14 @@ public final class ClusterNode {
         System.exit(code);
     }
 
-    private static Ledger open(NodeArguments arguments, char[] passphrase) {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        List<InetSocketAddress> peers = arguments.peerPorts().stream()
-                .map(port -> new InetSocketAddress(loopback, port))
-                .toList();
-        Genesis genesis = GenesisFile.load(arguments.genesis());
-        LedgerBuilder builder = Ledger.builder();
-        if (arguments.httpPort() > 0) {
-            builder.service(SqlProjection.embedded(arguments.directory()))
-                    .service(HttpGateway.listen("127.0.0.1", arguments.httpPort())
-                            .publicScope(""));
+    private static Ledger open(LocalCluster cluster, int index, SignatureProvider crypto, int pagePort) {
+        Identity identity =
+                Identity.openOrCreate(ClusterSetup.keyFile(cluster, index), ClusterSetup.passphrase(cluster));
+        LedgerBuilder builder = cluster.builder(index).identity(identity).signatures(crypto);
+        if (pagePort != NO_PAGE) {
+            builder.service(SqlProjection.embedded(cluster.directory(index)))
+                    .service(HttpGateway.listen("127.0.0.1", pagePort).publicScope(""));
         }
-        return builder.genesis(genesis)
-                .identity(Identity.openOrCreate(arguments.keyFile(), passphrase))
-                .storage(RocksDbStorage.at(arguments.store()))
-                .transport(NettyTransport.listen(new InetSocketAddress(loopback, arguments.p2pPort()))
-                        .bootstrap(peers))
-                .engine(ClusterEngine.named(genesis.engine()).create())
-                .signatures(arguments.crypto())
-                .open();
+        return builder.open();
     }
 }

@@ -1,140 +1,170 @@
 package org.tallystick.benchmarks.cluster.node;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Properties;
-import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.api.GenesisFile;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Identity;
-import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.SignatureProvider;
-import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Parameters;
-import org.tallystick.model.Validator;
+import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.node.cluster.LocalCluster;
 
 /**
- * Makes the directory of a cluster, or opens one that was made before: genesis, the nodes' keys, and the secret from which
- * the load's accounts follow.
- *
- * <p>Since one person plays all organisations here, the passphrase of the key files lies beside them, for the owner's eyes
- * only. A real node gets it from its host application.
+ * The {@link LocalCluster} of a measurement, with what the measurement adds to its directory: a key file for each node, the
+ * governors' keys in the form that a browser loads, and the number of the load's accounts.
  */
 public final class ClusterSetup {
-    private static final String SETTINGS = "cluster.properties";
-    private static final int SECRET_BYTES = 32;
+    private static final String ACCOUNTS_FILE = "accounts";
+    private static final int USUAL_PAGE_PORT = 8640;
+    private static final int GOVERNORS = 3;
+
+    /** The cap on view timeouts is lower than usual, as all nodes stand on one machine. */
+    private static final Parameters PARAMETERS = Parameters.DEFAULT.toBuilder()
+            .viewTimeout(Duration.ofSeconds(1), Duration.ofSeconds(3))
+            .build();
 
     private final Path directory;
-    private final List<Integer> ports;
-    private final char[] passphrase;
-    private final byte[] accountSecret;
+    private final LocalCluster cluster;
     private final int accounts;
-    private int httpPort; // of the first node; 0 for none
+    private final int pagePort;
 
-    private ClusterSetup(Path directory, Properties secrets) {
+    private ClusterSetup(Path directory, LocalCluster cluster, int accounts, int pagePort) {
         this.directory = directory;
-        this.ports = Stream.of(secrets.getProperty("ports").split(","))
-                .map(Integer::valueOf)
-                .toList();
-        this.passphrase = secrets.getProperty("passphrase").toCharArray();
-        this.accountSecret = HexFormat.of().parseHex(secrets.getProperty("accounts.secret"));
-        this.accounts = Integer.parseInt(secrets.getProperty("accounts"));
+        this.cluster = cluster;
+        this.accounts = accounts;
+        this.pagePort = pagePort;
     }
 
-    /** Opens the cluster in a directory, or makes one there when the directory is missing or empty. */
+    /**
+     * Resumes the cluster in a directory, or founds one there if the directory is missing or empty. The caller closes {@link
+     * #cluster()}.
+     *
+     * @param withPage whether the first node serves the page; a new ledger then gets governors, if its engine allows them
+     */
     public static ClusterSetup openOrCreate(
             Path directory, ClusterEngine engine, int nodes, int accounts, boolean withPage)
             throws IOException, ClusterException {
-        ClusterSetup setup = find(directory, engine, nodes, accounts, withPage);
-        if (withPage) {
-            setup.httpPort = FreePorts.isFree(8640)
-                    ? 8640
-                    : FreePorts.find(1, setup.ports, new SecureRandom()).get(0);
+        boolean isNew = !LocalCluster.existsIn(directory);
+        try {
+            if (isNew) {
+                requireEmpty(directory);
+            } else {
+                requireSameCluster(directory, engine, nodes);
+            }
+            NativeLibrary.unpack(libraries(directory));
+            int allAccounts = raiseAccountCount(directory, accounts);
+            boolean governed = withPage && engine == ClusterEngine.BFT;
+            LocalCluster cluster = found(directory, engine, nodes, governed);
+            int pagePort = withPage ? cluster.reservePort(USUAL_PAGE_PORT) : ClusterNode.NO_PAGE;
+            ClusterSetup setup = new ClusterSetup(directory, cluster, allAccounts, pagePort);
+            if (isNew) {
+                setup.exportKeys(governed);
+            }
+            return setup;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
-        return setup;
     }
 
-    private static ClusterSetup find(Path directory, ClusterEngine engine, int nodes, int accounts, boolean governed)
-            throws IOException, ClusterException {
-        Path settings = directory.resolve(SETTINGS);
-        if (Files.exists(settings)) {
-            return open(directory, settings, engine, nodes, accounts);
-        }
-        if (Files.isDirectory(directory)) {
-            try (var entries = Files.list(directory)) {
-                if (entries.findAny().isPresent()) {
-                    throw new ClusterException(
-                            directory + " holds something else than a cluster; give an empty directory");
-                }
+    private static void requireEmpty(Path directory) throws IOException, ClusterException {
+        try (Stream<Path> entries = Files.list(Files.createDirectories(directory))) {
+            if (entries.findAny().isPresent()) {
+                throw new ClusterException(directory + " holds something else than a cluster; give an empty directory");
             }
         }
-        return create(directory, settings, engine, nodes, accounts, governed);
     }
 
-    private static ClusterSetup create(
-            Path directory, Path settings, ClusterEngine engine, int nodes, int accounts, boolean governed)
-            throws IOException {
-        Files.createDirectories(directory);
-        SecureRandom random = new SecureRandom();
-        Properties values = new Properties();
-        values.setProperty("passphrase", hex(random));
-        values.setProperty("accounts.secret", hex(random));
-        values.setProperty("accounts", Integer.toString(accounts));
-        values.setProperty("ports", join(FreePorts.find(nodes, List.of(), random)));
-        ClusterSetup setup = new ClusterSetup(directory, values);
-        NativeLibrary.unpack(setup.libraries());
-        setup.makeGenesis(engine, governed && engine == ClusterEngine.BFT);
-        write(settings, values);
-        return setup;
-    }
-
-    private void makeGenesis(ClusterEngine engine, boolean governed) throws IOException {
-        Genesis.Builder genesis = Genesis.builder("tallystick-cluster", engine.id(), Instant.now())
-                .parameters(engine.adjust(parameters()))
-                .contract(TokenContract.ID, TokenContract.VERSION);
-        for (int i = 0; i < ports.size(); i++) {
-            NodeArguments node = node(i, SignatureProvider.AUTO);
-            Files.createDirectories(node.directory());
-            Identity identity = Identity.openOrCreate(node.keyFile(), passphrase);
-            genesis.validator(new Validator(
-                    "node" + (i + 1), identity.validatorKey().orElseThrow().publicKey(), identity.nodeId()));
+    private static void requireSameCluster(Path directory, ClusterEngine engine, int nodes) throws ClusterException {
+        try (LocalCluster earlier = LocalCluster.attach(directory)) {
+            if (earlier.size() != nodes) {
+                throw new ClusterException("the cluster in " + directory + " has " + earlier.size()
+                        + " nodes; give --nodes " + earlier.size());
+            }
+            String runs = earlier.genesis().engine();
+            if (!runs.equals(engine.id())) {
+                throw new ClusterException(
+                        "the cluster in " + directory + " runs the engine " + runs + "; give --engine " + runs);
+            }
         }
+    }
+
+    /** Accounts of earlier runs still hold tokens, so their number never falls. */
+    private static int raiseAccountCount(Path directory, int wanted) throws IOException {
+        Path file = directory.resolve(ACCOUNTS_FILE);
+        int count = Files.exists(file) ? Math.max(wanted, Integer.parseInt(Files.readString(file))) : wanted;
+        Files.writeString(file, Integer.toString(count));
+        return count;
+    }
+
+    private static LocalCluster found(Path directory, ClusterEngine engine, int nodes, boolean governed) {
+        LocalCluster.Builder builder = LocalCluster.in(directory)
+                .network("tallystick-cluster")
+                .validators(nodes)
+                .names(numbered("node", nodes))
+                .governors(numbered("Governor ", governed ? GOVERNORS : 0))
+                .engine(engine.create())
+                .builtInContracts(TokenContract.ID)
+                .genesis(genesis -> genesis.parameters(engine.adjust(PARAMETERS)));
         if (governed) {
-            genesis.governance(governors()).contract(AccessContract.ID, AccessContract.VERSION);
+            builder.builtInContracts(AccessContract.ID);
         }
-        GenesisFile.save(genesis(), genesis.build());
+        return builder.found();
     }
 
-    /** Three, of which two decide, with keys that a browser can load. */
-    private Governance governors() throws IOException {
-        List<Governor> governors = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            PrivateKey key = PrivateKey.generate(new SecureRandom());
-            createForOwner(governorKey(i));
-            Files.writeString(governorKey(i), key.toPem(SecretAccess.granted()));
-            governors.add(new Governor("Governor " + (i + 1), AccountCodec.idOf(key.publicKey()), key.publicKey()));
+    private static String[] numbered(String prefix, int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> prefix + number)
+                .toArray(String[]::new);
+    }
+
+    private void exportKeys(boolean governed) throws IOException {
+        for (int node = 0; node < cluster.size(); node++) {
+            Files.createDirectories(cluster.directory(node));
+            cluster.exportIdentity(node, keyFile(cluster, node), passphrase(cluster));
         }
-        governors.sort(Comparator.comparing(Governor::account));
-        return new Governance(governors, 2, 2);
+        for (int governor = 0; governed && governor < GOVERNORS; governor++) {
+            String pem = cluster.governorKey(governor).toPem(SecretAccess.granted());
+            OwnerOnlyFile.create(governorKey(governor), pem.getBytes(StandardCharsets.UTF_8), new SecureRandom());
+        }
+    }
+
+    /** A node opens its keys from a file, since that is part of the time that a real start takes. */
+    static Path keyFile(LocalCluster cluster, int node) {
+        return cluster.directory(node).resolve("keys.p12");
+    }
+
+    static char[] passphrase(LocalCluster cluster) {
+        return HexFormat.of().formatHex(secret(cluster, "key files")).toCharArray();
+    }
+
+    private static byte[] secret(LocalCluster cluster, String purpose) {
+        return cluster.accountKey(purpose).seed(SecretAccess.granted());
+    }
+
+    private static Path libraries(Path directory) {
+        return directory.resolve("native");
+    }
+
+    /** The ledger and its nodes. */
+    public LocalCluster cluster() {
+        return cluster;
+    }
+
+    /** How the process of a node is started. */
+    ChildJvm.Command command(int node, SignatureProvider crypto) {
+        return NodeCommand.of(libraries(directory))
+                .arguments(crypto.name(), node == 0 ? pagePort : ClusterNode.NO_PAGE)
+                .errorsTo(cluster.directory(node).resolve("node.log"));
     }
 
     /** The key file of a governor, from 0; only a cluster that was made with a page has them. */
@@ -144,109 +174,16 @@ public final class ClusterSetup {
 
     /** The address of the page. */
     public String page() {
-        return "http://127.0.0.1:" + httpPort;
+        return "http://127.0.0.1:" + pagePort;
     }
 
-    /** The usual settings, but with a lower cap on view timeouts, as all nodes stand on one machine. */
-    private static Parameters parameters() {
-        return Parameters.DEFAULT.toBuilder()
-                .viewTimeout(Duration.ofSeconds(1), Duration.ofSeconds(3))
-                .build();
-    }
-
-    private static ClusterSetup open(Path directory, Path settings, ClusterEngine engine, int nodes, int accounts)
-            throws IOException, ClusterException {
-        Properties values = new Properties();
-        try (var in = Files.newBufferedReader(settings, StandardCharsets.UTF_8)) {
-            values.load(in);
-        }
-        List<Integer> ports = new ArrayList<>();
-        for (String port : values.getProperty("ports").split(",")) {
-            ports.add(Integer.valueOf(port));
-        }
-        if (ports.size() != nodes) {
-            throw new ClusterException(
-                    "the cluster in " + directory + " has " + ports.size() + " nodes; give --nodes " + ports.size());
-        }
-        String runs = GenesisFile.load(directory.resolve("genesis.json")).engine();
-        if (!runs.equals(engine.id())) {
-            throw new ClusterException(
-                    "the cluster in " + directory + " runs the engine " + runs + "; give --engine " + runs);
-        }
-        for (int i = 0; i < ports.size(); i++) {
-            if (!FreePorts.isFree(ports.get(i))) {
-                ports.set(i, FreePorts.find(1, ports, new SecureRandom()).get(0));
-            }
-        }
-        int before = Integer.parseInt(values.getProperty("accounts"));
-        values.setProperty("accounts", Integer.toString(Math.max(before, accounts)));
-        values.setProperty("ports", join(ports));
-        write(settings, values);
-        ClusterSetup setup = new ClusterSetup(directory, values);
-        NativeLibrary.unpack(setup.libraries());
-        return setup;
-    }
-
-    /** The genesis, the same for all nodes. */
-    public Path genesis() {
-        return directory.resolve("genesis.json");
-    }
-
-    /** Where native libraries are unpacked. */
-    public Path libraries() {
-        return directory.resolve("native");
-    }
-
-    /** What a node is started with. */
-    public NodeArguments node(int index, SignatureProvider crypto) {
-        List<Integer> peers = new ArrayList<>(ports);
-        int own = peers.remove(index);
-        return new NodeArguments(
-                directory.resolve("node" + (index + 1)), genesis(), own, index == 0 ? httpPort : 0, crypto, peers);
-    }
-
-    /** Opens the key files. */
-    public char[] passphrase() {
-        return passphrase.clone();
-    }
-
-    /** From it follow the accounts' keys. */
+    /** The keys of the load's accounts follow from it. */
     public byte[] accountSecret() {
-        return accountSecret.clone();
+        return secret(cluster, "load");
     }
 
     /** How many accounts there are, including those of earlier runs. */
     public int accounts() {
         return accounts;
-    }
-
-    private static String hex(SecureRandom random) {
-        byte[] bytes = new byte[SECRET_BYTES];
-        random.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
-    }
-
-    private static String join(List<Integer> numbers) {
-        return String.join(",", numbers.stream().map(Object::toString).toList());
-    }
-
-    private static void createForOwner(Path file) throws IOException {
-        FileSystem system = file.getFileSystem();
-        if (!Files.exists(file)) {
-            if (system.supportedFileAttributeViews().contains("posix")) {
-                Set<PosixFilePermission> owner =
-                        EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
-                Files.createFile(file, PosixFilePermissions.asFileAttribute(owner));
-            } else {
-                Files.createFile(file);
-            }
-        }
-    }
-
-    private static void write(Path file, Properties values) throws IOException {
-        createForOwner(file);
-        try (var out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
-            values.store(out, "A cluster on one machine. This opens its keys.");
-        }
     }
 }

@@ -1,14 +1,10 @@
 package org.tallystick.benchmarks.cluster.node;
 
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
@@ -17,6 +13,8 @@ import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.control.NodeReport;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** One node of the cluster as the coordinator sees it: its process, which may be killed and started again, and the link to it. */
 public final class NodeHandle {
@@ -37,12 +35,11 @@ public final class NodeHandle {
     }
 
     private final int index;
-    private final NodeArguments arguments;
-    private final List<String> command;
-    private final char[] passphrase;
+    private final LocalCluster cluster;
+    private final ChildJvm.Command command;
     private final NodeLink.Listener listener;
 
-    private Process process;
+    private ChildJvm child;
     private State state = State.STOPPED;
     private NodeLink link;
     private NodeReport report;
@@ -51,95 +48,76 @@ public final class NodeHandle {
     private boolean retired;
     private Duration cpuOfEarlier = Duration.ZERO;
 
-    public NodeHandle(
-            int index, NodeArguments arguments, List<String> command, char[] passphrase, NodeLink.Listener listener) {
+    NodeHandle(LocalCluster cluster, int index, ChildJvm.Command command, NodeLink.Listener listener) {
+        this.cluster = cluster;
         this.index = index;
-        this.arguments = arguments;
-        this.command = List.copyOf(command);
-        this.passphrase = passphrase.clone();
+        this.command = command;
         this.listener = listener;
     }
 
     public String name() {
-        return "node" + (index + 1);
+        return cluster.name(index);
     }
 
-    public NodeArguments arguments() {
-        return arguments;
+    /** The directory of its store. */
+    public Path store() {
+        return cluster.storage(index).directory();
     }
 
-    /** Starts the process and returns at once. After {@link #stop} it does nothing, so that none is left behind. */
+    /** Starts the process and returns at once. After {@link #retire} it does nothing. */
     public synchronized void start() throws IOException {
         if (retired) {
             return;
         }
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()));
         startedNanos = System.nanoTime();
-        Process started = builder.start();
-        process = started;
+        try {
+            child = cluster.spawn(index, command);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        Process started = child.process();
         state = State.STARTING;
         report = null;
         starts++;
         started.onExit().thenRun(() -> ended(started));
-        // Not on the command line, which every user of the machine can read.
-        new DataOutputStream(started.getOutputStream()).writeUTF(new String(passphrase));
         link = new NodeLink(index, started, listener);
         link.ask(ControlKind.REPORT, new byte[0]).thenRun(() -> opened(started));
     }
 
     private synchronized void opened(Process which) {
-        if (process == which && state == State.STARTING) {
+        if (child.process() == which && state == State.STARTING) {
             state = State.UP;
         }
     }
 
     private synchronized void ended(Process which) {
-        if (process == which && (state == State.STARTING || state == State.UP)) {
+        if (child.process() == which && (state == State.STARTING || state == State.UP)) {
             LOG.error("{} ended by itself with {}", name(), which.exitValue());
             state = State.DIED;
         }
     }
 
-    /** Ends the process with SIGKILL, as a power cut would, and returns when it is gone. */
-    public void kill() throws InterruptedException {
-        Process victim;
+    /** Ends the process with SIGKILL, and returns when it is gone. */
+    public void kill() {
         synchronized (this) {
-            victim = process;
             state = State.KILLED;
             report = null;
-            cpuOfEarlier = cpuOfEarlier.plus(ProcessUsage.cpu(victim.toHandle()));
+            cpuOfEarlier = cpuOfEarlier.plus(ProcessUsage.cpu(child.process().toHandle()));
             link.close();
         }
-        victim.destroyForcibly();
-        victim.waitFor();
+        cluster.kill(index);
     }
 
-    /** Asks the process to end in good order; {@link #awaitStopped} waits for it. */
-    synchronized void stop() {
+    /** Announces that the cluster closes: the end of the process is expected, and no other is started. */
+    synchronized void retire() {
         retired = true;
-        if (process == null || !process.isAlive()) {
-            return;
-        }
-        state = State.STOPPED;
-        try {
-            process.getOutputStream().close();
-        } catch (IOException e) {
-            LOG.debug("closing the input of {}", name(), e);
+        if (isAlive()) {
+            state = State.STOPPED;
         }
     }
 
-    /** Waits for the end that {@link #stop} asked for, and forces it when it takes too long. */
-    void awaitStopped(long nanos) throws InterruptedException {
-        Process ending;
-        synchronized (this) {
-            ending = process;
-        }
-        if (ending != null && !ending.waitFor(nanos, TimeUnit.NANOSECONDS)) {
-            LOG.warn("{} did not end in time and is killed", name());
-            ending.destroyForcibly();
-            ending.waitFor();
-        }
+    private boolean isAlive() {
+        return child != null && child.isAlive();
     }
 
     /** Asks the node how it is doing; the answer appears in {@link #report}. */
@@ -200,31 +178,15 @@ public final class NodeHandle {
 
     /** Processor time of all its processes so far. */
     synchronized Duration cpu() {
-        boolean alive = process != null && process.isAlive();
-        return alive ? cpuOfEarlier.plus(ProcessUsage.cpu(process.toHandle())) : cpuOfEarlier;
+        return isAlive() ? cpuOfEarlier.plus(ProcessUsage.cpu(child.process().toHandle())) : cpuOfEarlier;
     }
 
     public synchronized long residentMegabytes() {
-        return process != null && process.isAlive() ? ProcessUsage.kibibytes(process.pid(), "VmRSS") >> 10 : 0;
-    }
-
-    synchronized long pid() {
-        return process == null ? -1 : process.pid();
-    }
-
-    private Path log() {
-        return arguments.directory().resolve("node.log");
+        return isAlive() ? ProcessUsage.kibibytes(child.process().pid(), "VmRSS") >> 10 : 0;
     }
 
     /** The last line that the process wrote to its error output, or nothing. */
-    public String lastWords() {
-        try {
-            List<String> lines = Files.readAllLines(log(), StandardCharsets.UTF_8);
-            return lines.stream()
-                    .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0))) // no frame of a stack
-                    .reduce("", (before, last) -> last);
-        } catch (IOException e) {
-            return "";
-        }
+    public synchronized String lastWords() {
+        return child == null ? "" : child.lastError();
     }
 }

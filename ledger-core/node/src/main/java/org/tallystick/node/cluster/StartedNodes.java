@@ -43,8 +43,8 @@ final class StartedNodes {
         return new TreeMap<>(nodes);
     }
 
-    Ledger ledger(int index) {
-        if (snapshot().get(index) instanceof StartedNode.Embedded embedded) {
+    synchronized Ledger ledger(int index) {
+        if (nodes.get(index) instanceof StartedNode.Embedded embedded) {
             return embedded.ledger();
         }
         throw new IllegalStateException(names.get(index) + " does not run in this JVM");
