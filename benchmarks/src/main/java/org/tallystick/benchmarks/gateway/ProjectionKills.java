@@ -1,7 +1,5 @@
 package org.tallystick.benchmarks.gateway;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,6 +15,7 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.api.Projection;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
@@ -36,7 +35,7 @@ final class ProjectionKills implements Callable<Integer> {
 
     private ProjectionKills() {}
 
-    /** The node that is killed. It answers each byte of its input once the database has taken further blocks. */
+    /** The node that is killed. It answers each empty line of its input once the database has taken further blocks. */
     public static void main(String[] words) throws Exception {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setURL(System.getenv("DATABASE"));
@@ -50,7 +49,7 @@ final class ProjectionKills implements Callable<Integer> {
                     i++) {
                 TimeUnit.MILLISECONDS.sleep(20);
             }
-            System.out.write('.');
+            System.out.println();
             System.out.flush();
         }
         System.exit(0);
@@ -60,40 +59,27 @@ final class ProjectionKills implements Callable<Integer> {
     public Integer call() throws Exception {
         try (TemporaryDirectory directory = new TemporaryDirectory();
                 Postgres postgres = new Postgres()) {
-            ProcessBuilder command = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-Djava.io.tmpdir=" + directory.path(),
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            ProjectionKills.class.getName(),
-                            directory.path().toString())
-                    .redirectError(directory.path().resolve("log").toFile());
-            command.environment()
-                    .put(
-                            "DATABASE",
-                            postgres.source().getURL() + "&user=test&password="
-                                    + postgres.source().getPassword());
-            Process node = command.start();
+            String database = postgres.source().getURL() + "&user=test&password="
+                    + postgres.source().getPassword();
+            ChildJvm.Command command = ChildJvm.command(ProjectionKills.class)
+                    .jvmOptions("-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + directory.path())
+                    .arguments(directory.path())
+                    .environment("DATABASE", database)
+                    .errorsTo(directory.path().resolve("log"));
+            ChildJvm node = command.start();
             for (int kill = 0; kill < kills; kill++) { // the database, the node, both
                 node = node.isAlive() ? node : command.start();
-                node.getOutputStream().write('?');
-                node.getOutputStream().flush();
-                if (node.getInputStream().read() < 0) {
-                    throw new IOException("the node has ended: "
-                            + Files.readString(directory.path().resolve("log")));
-                }
+                node.ask("");
                 TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(600));
                 if (kill % 3 != 0) {
-                    node.destroyForcibly().waitFor();
+                    node.kill();
                 }
                 if (kill % 3 != 1) {
                     postgres.kill();
                     postgres.start();
                 }
             }
-            node.destroyForcibly().waitFor();
+            node.kill();
             Projection projection = SqlProjection.into(postgres.source());
             try (TransferNodes last = new TransferNodes(directory.path(), 1, projection)) {
                 awaitSynchronized(projection);

@@ -1,14 +1,9 @@
 package org.tallystick.benchmarks.gateway;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -21,11 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerService;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
@@ -35,7 +28,6 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureProvider;
@@ -45,17 +37,13 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
-import org.tallystick.p2p.NettyTransport;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.Grants;
 import org.tallystick.schema.ValueJson;
-import org.tallystick.storage.attachments.FileAttachmentStore;
-import org.tallystick.storage.attachments.FileKeyVault;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** Validators in this process, on RocksDB and real sockets, and 200 clients that send transfers to the first. */
 final class TransferNodes implements AutoCloseable {
@@ -64,7 +52,7 @@ final class TransferNodes implements AutoCloseable {
     final AtomicLong finals = new AtomicLong();
     final Ledger first;
 
-    private final List<Ledger> nodes = new ArrayList<>();
+    private final LocalCluster cluster;
     private final List<Signer> keys = IntStream.range(0, CLIENTS)
             .mapToObj(i -> SignatureProvider.AUTO.signer(key(i)))
             .toList();
@@ -74,38 +62,23 @@ final class TransferNodes implements AutoCloseable {
     private final Hash asset = TokenContract.assetId(payees.get(0), "LOAD");
 
     TransferNodes(Path directory, int count, LedgerService... services) {
-        List<Identity> identities = IntStream.range(0, count)
-                .mapToObj(i -> Identity.of(key(-1 - i), Optional.of(key(-100 - i))))
-                .toList();
-        Genesis.Builder genesis = Genesis.builder("gateway", BftEngine.NAME, Instant.EPOCH)
-                .contract(TokenContract.ID, 1)
-                .contract(new Grants().ref())
-                .contract(AttachmentsContract.ID, 1)
-                .governance(new Governance(List.of(new Governor("first", payees.get(0), key(0).publicKey())), 1, 1));
-        identities.forEach(identity ->
-                genesis.validator(identity.validator(identity.nodeId().shortHex())));
-        List<InetSocketAddress> peers = new ArrayList<>();
-        for (Identity identity : identities) {
-            LedgerBuilder node = Ledger.builder()
-                    .genesis(genesis.build())
-                    .identity(identity)
-                    .contract(new Grants())
-                    .engine(new BftEngine())
-                    .holdFor("*")
-                    .attachments(
-                            FileAttachmentStore.at(directory.resolve("attachments" + nodes.size())),
-                            FileKeyVault.at(directory.resolve("vault" + nodes.size()), new char[] {'x'}))
-                    .storage(RocksDbStorage.at(directory.resolve("node" + nodes.size())))
-                    .transport(NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(peers)));
-            Stream.of(services).filter(service -> nodes.isEmpty()).forEach(node::service);
-            Ledger ledger = node.open();
-            nodes.add(ledger);
-            peers.add(new InetSocketAddress(
-                    InetAddress.getLoopbackAddress(),
-                    Integer.parseInt(ledger.operations().listenAddress().split(":")[1])));
+        // The first client governs, so that the gateway gives it a governor's room.
+        Governance governance = new Governance(List.of(new Governor("first", payees.get(0), key(0).publicKey())), 1, 1);
+        cluster = LocalCluster.in(directory)
+                .network("gateway")
+                .validators(count)
+                .builtInContracts(TokenContract.ID, AttachmentsContract.ID)
+                .contract(new Grants())
+                .genesis(genesis -> genesis.governance(governance))
+                .found();
+        first = cluster.start(0, node -> {
+            Stream.of(services).forEach(node::service);
+            return node.holdFor("*");
+        });
+        for (int index = 1; index < count; index++) {
+            cluster.start(index, node -> node.holdFor("*"));
         }
-        first = nodes.get(0);
-        first.ready().join();
+        cluster.awaitRunning();
         payees.stream()
                 .limit(CLIENTS)
                 .map(to -> first.account(keys.get(0)).call(new TokenContract.Issue("LOAD", to, Amount.of(1_000_000))))
@@ -158,10 +131,10 @@ final class TransferNodes implements AutoCloseable {
     /** Eight clients that make calls with attachments as fast as these are taken; all nodes hold them. */
     AutoCloseable attachments(int bytes) {
         Call<?> holders = new SetClass(
-                new DataClass(first.nodeId().shortHex(), "benefits"),
+                new DataClass(cluster.name(0), "benefits"),
                 1,
                 0,
-                nodes.stream().map(node -> node.nodeId().key()).toList());
+                cluster.nodes().stream().map(node -> node.nodeId().key()).toList());
         first.account(keys.get(0))
                 .call(new GovernanceContract.Propose(first.governance().proposal(holders)))
                 .join()
@@ -215,6 +188,6 @@ final class TransferNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(Ledger::close);
+        cluster.close();
     }
 }

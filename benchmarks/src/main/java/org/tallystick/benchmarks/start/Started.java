@@ -2,47 +2,41 @@ package org.tallystick.benchmarks.start;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
+import org.tallystick.node.cluster.ChildJvm;
 
 /** A process that was started and has said that it is ready. Closing it ends its input, and waits for its end. */
 final class Started implements AutoCloseable {
-    private static final long LONGEST_END_S = 20;
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
 
-    private final Process process;
+    private final ChildJvm child;
     private final long readyNanos;
 
-    private Started(Process process, long readyNanos) {
-        this.process = process;
+    private Started(ChildJvm child, long readyNanos) {
+        this.child = child;
         this.readyNanos = readyNanos;
     }
 
     /** Starts a program of this package with the same class path, and returns when it is ready. */
     static Started of(List<String> flags, Class<?> program, List<String> words) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(flags);
-        // Where a log goes, and what that takes, is the application's choice: here it goes nowhere.
-        command.add("-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
-        command.addAll(words);
+        ChildJvm.Command command = ChildJvm.command(program)
+                .jvmOptions(flags)
+                // Where a log goes, and what that takes, is the application's choice: here it goes nowhere.
+                .jvmOptions("-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider")
+                .arguments(words.toArray())
+                .endsWithItsInput();
         long start = System.nanoTime();
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        BufferedReader lines =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        ChildJvm child = command.start();
+        BufferedReader lines = child.process().inputReader(StandardCharsets.UTF_8);
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.equals(StartCommand.READY)) {
-                return new Started(process, System.nanoTime() - start);
+                return new Started(child, System.nanoTime() - start);
             }
         }
-        process.destroyForcibly();
+        child.kill();
         throw new IOException(program.getSimpleName() + " ended before it was ready");
     }
 
@@ -53,25 +47,18 @@ final class Started implements AutoCloseable {
 
     /** A field of its status in MiB, such as VmRSS. */
     double mebibytes(String field) {
-        return ProcessUsage.kibibytes(process.pid(), field) / 1024.0;
+        return ProcessUsage.kibibytes(child.process().pid(), field) / 1024.0;
     }
 
     /** Its processor time so far. */
     double processorMillis() {
-        return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e6;
+        return child.process().info().totalCpuDuration().orElseThrow().toNanos() / 1e6;
     }
 
     @Override
     public void close() throws IOException {
-        process.getOutputStream().close();
-        try {
-            if (!process.waitFor(LONGEST_END_S, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new IOException("a process did not end with its input");
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
+        if (!child.stop(STOP_LIMIT)) {
+            throw new IOException("a process did not end with its input");
         }
     }
 }
