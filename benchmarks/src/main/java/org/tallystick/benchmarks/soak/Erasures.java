@@ -21,10 +21,10 @@ import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
 import picocli.CommandLine;
 
 @CommandLine.Command(
@@ -44,15 +44,16 @@ final class Erasures implements Callable<Integer> {
     private final long began = System.nanoTime();
     private final List<Hash> erased = new ArrayList<>();
     private final List<Hash> kept = new ArrayList<>();
+    private LocalCluster cluster;
     private List<HolderProcess> nodes;
     private int kills;
 
     @Override
     public Integer call() throws Exception {
         Path directory = Files.createTempDirectory("tallystick-erasure");
-        int port = ThreadLocalRandom.current().nextInt(20_000, 30_000);
-        nodes = IntStream.range(0, 5)
-                .mapToObj(i -> new HolderProcess(directory, i, port))
+        cluster = HolderProcess.found(directory);
+        nodes = IntStream.range(0, cluster.size())
+                .mapToObj(i -> new HolderProcess(cluster, i))
                 .toList();
         say("The nodes are in " + directory + ", which stays if this fails");
         try {
@@ -85,6 +86,7 @@ final class Erasures implements Callable<Integer> {
             return good ? 0 : 1;
         } finally {
             killAll();
+            cluster.close();
         }
     }
 
@@ -92,7 +94,7 @@ final class Erasures implements Callable<Integer> {
         Output.say("%s (%d s)", text, (System.nanoTime() - began) / 1_000_000_000);
     }
 
-    private void killAll() throws InterruptedException {
+    private void killAll() {
         for (HolderProcess node : nodes) {
             node.kill();
         }
@@ -170,7 +172,7 @@ final class Erasures implements Callable<Integer> {
             Files.move(copy.get(), node.home);
             TemporaryDirectory.delete(node.home.resolve("store"));
         }
-        LedgerStores.restore(backup, RocksDbStorage.at(node.home.resolve("store")), HolderProcess.genesis());
+        LedgerStores.restore(backup, cluster.storage(node.number), cluster.genesis());
         node.declareLoss(nodes.get(0).ask("loss " + node.number));
         node.start();
         nodes.get(0).ask("epoch");
@@ -187,7 +189,7 @@ final class Erasures implements Callable<Integer> {
 
     /** The node that was destroyed must be named as missing from then on, and no other ever. The last receipt must show both restores. */
     private int receipts() throws InterruptedException {
-        LightClient outsider = LightClient.of(HolderProcess.genesis(), new BftEngine()::finalityVerifier);
+        LightClient outsider = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier);
         int good = 0;
         for (int order = 0; order < orders; order++) {
             if (outsider.verify(Bytes.fromHex(nodes.get(4).ask("receipt " + (order + 1))))

@@ -26,6 +26,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.StoreReport;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.TokenCalls;
@@ -95,43 +96,36 @@ final class Flips implements Callable<Integer> {
             description = "Seed that chooses the bits. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
-    private final Members members = new Members(NODES, 0);
     private final Map<End, Integer> ends = new TreeMap<>();
+    private LocalCluster cluster;
     private Ledger first;
 
     @Override
     public Integer call() throws Exception {
-        List<Ledger> nodes = new ArrayList<>();
-        try {
+        try (LocalCluster founded = SoakLedger.found(directory, NODES, 0)) {
+            cluster = founded;
             for (int i = 0; i < NODES; i++) {
-                nodes.add(members.builder(
-                                i,
-                                directory.resolve("node-" + i),
-                                nodes.stream().map(Members::addressOf).toList())
-                        .snapshotSyncAbove(Long.MAX_VALUE)
-                        .open());
+                Path store = cluster.storage(i).directory();
+                cluster.start(i, node -> SoakLedger.configure(node, store).snapshotSyncAbove(Long.MAX_VALUE));
             }
-            first = nodes.get(0);
-            waitFor(() -> nodes.stream().allMatch(node -> node.health().isRunning()));
+            first = cluster.node(0);
+            cluster.awaitRunning();
             load();
-            long height = first.head().height();
-            waitFor(() -> nodes.get(DAMAGED).head().height() >= height);
+            cluster.awaitHeight(first.head().height(), DAMAGED);
             TimeUnit.SECONDS.sleep(2);
-            nodes.remove(DAMAGED).close();
+            cluster.stop(DAMAGED);
             say("%d transfers in %d blocks", transfers, first.head().height());
             SplittableRandom random = new SplittableRandom(seed);
             for (int i = 0; i < flips; i++) {
-                flip(i, random, nodes);
+                flip(i, random);
             }
-        } finally {
-            nodes.forEach(Ledger::close);
         }
         say("%d flips: %s", flips, ends);
         return ends.containsKey(End.MISSED) || ends.containsKey(End.STUCK) ? 1 : 0;
     }
 
     private void load() {
-        AccountClient account = first.account(Members.account(1));
+        AccountClient account = first.account(cluster.accountKey("issuer"));
         account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), Long.MAX_VALUE / 2))
                 .join();
         for (int from = 0; from < transfers; from += 500) {
@@ -143,8 +137,8 @@ final class Flips implements Callable<Integer> {
         }
     }
 
-    private void flip(int number, SplittableRandom random, List<Ledger> peers) throws Exception {
-        Path sound = directory.resolve("node-" + DAMAGED);
+    private void flip(int number, SplittableRandom random) throws Exception {
+        Path sound = cluster.storage(DAMAGED).directory();
         List<Path> files = files(sound);
         long place = random.nextLong(files.stream().mapToLong(Flips::size).sum());
         int index = 0;
@@ -154,7 +148,7 @@ final class Flips implements Callable<Integer> {
         Path file = sound.relativize(files.get(index));
         int bit = random.nextInt(8);
         String found = verify(copy(sound, file, place, bit));
-        End end = start(copy(sound, file, place, bit), found, peers);
+        End end = start(copy(sound, file, place, bit), found);
         ends.merge(end, 1, Integer::sum);
         if (end != End.HARMLESS || number % 50 == 0) {
             say("flip %d: bit %d of byte %d of %s: %s; verify: %s", number, bit, place, file, end, found);
@@ -164,19 +158,18 @@ final class Flips implements Callable<Integer> {
     /** What verification says of a copy; empty when it is clean. */
     private String verify(Path copy) {
         try {
-            StoreReport report = LedgerStores.verify(RocksDbStorage.at(copy), members.genesis(), true);
+            StoreReport report = LedgerStores.verify(RocksDbStorage.at(copy), cluster.genesis(), true);
             return report.clean() ? (report.height() < first.head().height() ? "shorter" : "") : report.toString();
         } catch (StorageException e) {
             return e.kind() + " " + e.getMessage();
         }
     }
 
-    private End start(Path copy, String found, List<Ledger> peers) throws Exception {
+    private End start(Path copy, String found) throws Exception {
         Health health;
         BlockRef head;
         boolean repaired;
-        try (Ledger node = members.builder(
-                        DAMAGED, copy, peers.stream().map(Members::addressOf).toList())
+        try (Ledger node = SoakLedger.configure(cluster.builder(DAMAGED), copy)
                 .snapshotSyncAbove(Long.MAX_VALUE)
                 .open()) {
             settle(node);
@@ -200,7 +193,7 @@ final class Flips implements Callable<Integer> {
         }
         repaired &= !Files.exists(copy.resolve("db.damaged"));
         boolean replaced = Files.exists(copy.resolve("db.damaged"));
-        StoreReport after = LedgerStores.verify(RocksDbStorage.at(copy), members.genesis(), true);
+        StoreReport after = LedgerStores.verify(RocksDbStorage.at(copy), cluster.genesis(), true);
         if (!after.clean()) {
             return found.isEmpty() ? End.MISSED : End.NAMED;
         }
@@ -293,11 +286,5 @@ final class Flips implements Callable<Integer> {
                 return FileVisitResult.CONTINUE;
             }
         });
-    }
-
-    private static void waitFor(java.util.function.BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
     }
 }

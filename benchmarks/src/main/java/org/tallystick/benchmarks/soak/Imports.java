@@ -25,6 +25,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.storage.rocksdb.RocksDbOptions;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.TokenCalls;
@@ -96,13 +97,20 @@ final class Imports implements Callable<Integer> {
     @CommandLine.Option(names = "--archive", description = "Let the importing node keep historical state.")
     private boolean archive;
 
-    private final Members members = new Members(1, 1);
+    private LocalCluster cluster;
 
     @Override
     public Integer call() throws Exception {
-        Path at = directory.resolve("source");
-        long funded = grown(at);
-        ChainInMemory chain = new ChainInMemory(RocksDbStorage.at(at), members.genesis(), Members.node(0));
+        try (LocalCluster founded = SoakLedger.found(directory, 1, 1)) {
+            cluster = founded;
+            return measure();
+        }
+    }
+
+    private int measure() throws Exception {
+        long funded = grown();
+        ChainInMemory chain = new ChainInMemory(
+                cluster.storage(0), cluster.genesis(), cluster.identity(0).nodeId());
         List<EncodedTransaction> imported = chain.transactions(funded + 2, chain.last());
         say("%d transfers in blocks %d to %d", imported.size(), funded + 2, chain.last());
         double rate = 0;
@@ -129,10 +137,10 @@ final class Imports implements Callable<Integer> {
     }
 
     /** Makes the chain, unless it is there from before; returns the height before the payments. */
-    private long grown(Path at) throws InterruptedException, IOException {
+    private long grown() throws InterruptedException, IOException {
         Path note = directory.resolve("funded");
         if (!Files.exists(note)) {
-            try (Ledger source = members.builder(0, at, List.of()).open();
+            try (Ledger source = SoakLedger.node(cluster, 0).open();
                     PacedSender sender = new PacedSender(source, UNDER_WAY)) {
                 long funded = grow(source, sender);
                 if (sender.failed() > 0) {
@@ -149,7 +157,7 @@ final class Imports implements Callable<Integer> {
         List<PrivateKey> keys = new ArrayList<>(accounts);
         List<AccountId> ids = new ArrayList<>(accounts);
         for (int i = 0; i < accounts; i++) {
-            keys.add(Members.account(i));
+            keys.add(cluster.accountKey("account " + i));
             ids.add(AccountCodec.idOf(keys.get(i).publicKey()));
             sender.send(signed(ledger, keys.get(i), ids.get(i), 0, TokenCalls.issue("EUR", ids.get(i), 1_000_000)));
         }
@@ -187,7 +195,7 @@ final class Imports implements Callable<Integer> {
         Path own = Files.createTempDirectory(directory, "follower");
         RocksDbOptions options = RocksDbOptions.defaults().withWriteBufferBytes((long) writeBufferMib << 20);
         CountingStorage storage = new CountingStorage(RocksDbStorage.at(own, options));
-        try (Ledger follower = members.builder(1, own, List.of())
+        try (Ledger follower = SoakLedger.node(cluster, 1)
                 .transport(chain)
                 .storage(storage)
                 .signatures(crypto)

@@ -1,11 +1,10 @@
 package org.tallystick.benchmarks.soak;
 
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** A node that begins with nothing, and says how far it has come. */
 final class JoiningNode {
@@ -13,15 +12,11 @@ final class JoiningNode {
 
     private JoiningNode() {}
 
-    /** Takes the directory, the number of validators, its own number, whether to fetch all blocks, and the others' addresses. */
+    /** Takes the cluster's directory, the node's index, and whether to fetch all blocks. */
     public static void main(String[] args) throws InterruptedException {
-        Members members = new Members(Integer.parseInt(args[1]), 1);
-        List<String> addresses = Arrays.asList(args).subList(4, args.length);
-        Ledger node = members.builder(
-                        Integer.parseInt(args[2]),
-                        Path.of(args[0]),
-                        addresses.stream().map(Members::addressOf).toList())
-                .snapshotSyncAbove(Boolean.parseBoolean(args[3]) ? Long.MAX_VALUE : SNAPSHOT_ABOVE)
+        LocalCluster cluster = LocalCluster.attach(Path.of(args[0]));
+        Ledger node = SoakLedger.node(cluster, Integer.parseInt(args[1]))
+                .snapshotSyncAbove(Boolean.parseBoolean(args[2]) ? Long.MAX_VALUE : SNAPSHOT_ABOVE)
                 .open();
         String last = "";
         while (!(node.health() instanceof Health.Closed)) {

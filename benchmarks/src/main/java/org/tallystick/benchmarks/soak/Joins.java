@@ -2,7 +2,6 @@ package org.tallystick.benchmarks.soak;
 
 import static org.tallystick.benchmarks.Output.say;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,10 @@ import java.util.function.Consumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 import picocli.CommandLine;
 
@@ -72,40 +74,31 @@ final class Joins implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Members members = new Members(VALIDATORS, 1);
-        List<Ledger> nodes = new ArrayList<>();
-        try {
+        try (LocalCluster cluster = SoakLedger.found(directory, VALIDATORS, 1)) {
             for (int i = 0; i < VALIDATORS; i++) {
-                nodes.add(members.builder(
-                                i,
-                                directory.resolve("node-" + i),
-                                nodes.stream().map(Members::addressOf).toList())
-                        .open());
+                Path store = cluster.storage(i).directory();
+                cluster.start(i, node -> SoakLedger.configure(node, store));
             }
-            while (!nodes.stream().allMatch(node -> node.health().isRunning())) {
-                TimeUnit.MILLISECONDS.sleep(50);
-            }
+            cluster.awaitRunning();
             if (calls == 0) {
-                fill(nodes.get(0));
+                fill(cluster);
             }
             for (int i = 0; i < ACCOUNTS_OF_LOAD; i++) {
-                clients.add(nodes.get(i % VALIDATORS).account(Members.account(10 + i)));
+                clients.add(cluster.node(i % VALIDATORS).account(cluster.accountKey("client " + i)));
             }
             if (calls > 0) {
-                return fetchAll(nodes);
+                return fetchAll(cluster);
             }
             double capacity = capacity();
             double rate = capacity / 2;
             double before = openLoop(rate, 15, () -> false);
             say("capacity %.0f/s; open loop of %.0f/s alone: %.0f/s final", capacity, rate, before);
-            return join(nodes, rate);
-        } finally {
-            nodes.forEach(Ledger::close);
+            return join(cluster, rate);
         }
     }
 
     /** Makes a long chain, and has it fetched from its first block on. */
-    private int fetchAll(List<Ledger> nodes) throws Exception {
+    private int fetchAll(LocalCluster cluster) throws Exception {
         long until = Long.MAX_VALUE;
         for (int i = 0; i < 400; i++) {
             again(clients.get(i % clients.size()), until);
@@ -115,11 +108,11 @@ final class Joins implements Callable<Integer> {
         }
         enough = true;
         TimeUnit.SECONDS.sleep(5);
-        long height = nodes.get(0).head().height();
+        long height = cluster.node(0).head().height();
         say("%d calls in %d blocks", done.get(), height);
         AtomicLong joined = new AtomicLong();
         long begin = System.nanoTime();
-        try (Child child = joining(nodes, true, line -> {
+        try (ChildJvm child = joining(cluster, true, line -> {
             if (line.startsWith("HEIGHT ") && Long.parseLong(line.substring(7)) >= height) {
                 joined.compareAndSet(0, System.nanoTime());
             }
@@ -128,7 +121,7 @@ final class Joins implements Callable<Integer> {
                 TimeUnit.MILLISECONDS.sleep(50);
             }
             double seconds = (joined.get() - begin) / 1e9;
-            long most = child.mebibytes("VmHWM");
+            long most = peakResidentMebibytes(child);
             say(
                     "fetched %d blocks with %d calls in %.1f s, %.0f calls/s; resident at most %d MiB",
                     height, done.get(), seconds, done.get() / seconds, most);
@@ -136,22 +129,23 @@ final class Joins implements Callable<Integer> {
         }
     }
 
-    private Child joining(List<Ledger> nodes, boolean byBlocks, Consumer<String> lines) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(
-                directory.resolve("joining").toString(),
-                Integer.toString(VALIDATORS),
-                Integer.toString(VALIDATORS),
-                Boolean.toString(byBlocks)));
-        nodes.forEach(node -> arguments.add(node.operations().listenAddress()));
-        return new Child(List.of("-Xmx" + heap, "-XX:+UseSerialGC"), JoiningNode.class, arguments, lines);
+    /** Starts the observer, which comes after the validators. */
+    private ChildJvm joining(LocalCluster cluster, boolean byBlocks, Consumer<String> lines) {
+        return cluster.spawn(
+                VALIDATORS,
+                SoakLedger.process(JoiningNode.class, heap).arguments(byBlocks).onLine(lines));
     }
 
-    private int join(List<Ledger> nodes, double rate) throws Exception {
+    private static long peakResidentMebibytes(ChildJvm child) {
+        return ProcessUsage.kibibytes(child.process().pid(), "VmHWM") >> 10;
+    }
+
+    private int join(LocalCluster cluster, double rate) throws Exception {
         AtomicReference<String> state = new AtomicReference<>("started");
         AtomicLong joined = new AtomicLong();
         long begin = System.nanoTime();
-        long least = nodes.get(0).head().height();
-        try (Child child = joining(nodes, false, line -> {
+        long least = cluster.node(0).head().height();
+        try (ChildJvm child = joining(cluster, false, line -> {
             if (line.startsWith("HEIGHT ")
                     && Long.parseLong(line.substring(7)) >= least
                     && joined.compareAndSet(0, System.nanoTime())) {
@@ -162,7 +156,7 @@ final class Joins implements Callable<Integer> {
         })) {
             double during = openLoop(rate, 4 * MAX_SECONDS, () -> joined.get() != 0);
             double seconds = (joined.get() - begin) / 1e9;
-            long most = child.mebibytes("VmHWM");
+            long most = peakResidentMebibytes(child);
             say(
                     "joined a state of %d accounts in %.1f s at %s; load %.0f/s of %.0f/s, %.2f; %d refused; resident at"
                             + " most %d MiB",
@@ -173,8 +167,9 @@ final class Joins implements Callable<Integer> {
         }
     }
 
-    private void fill(Ledger node) {
-        AccountClient filler = node.account(Members.account(1));
+    private void fill(LocalCluster cluster) {
+        Ledger node = cluster.node(0);
+        AccountClient filler = node.account(cluster.accountKey("filler"));
         long begin = System.nanoTime();
         for (int from = 0; from < accounts; from += FillContract.MAX_SIZE) {
             filler.call(FillContract.ID, FillContract.accounts(from, Math.min(FillContract.MAX_SIZE, accounts - from)))

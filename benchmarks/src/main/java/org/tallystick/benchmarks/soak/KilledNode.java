@@ -1,12 +1,12 @@
 package org.tallystick.benchmarks.soak;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 
 /** A validator of its own ledger under load, which says what was acknowledged and waits to be killed. */
@@ -20,12 +20,12 @@ final class KilledNode {
         this.account = account;
     }
 
-    /** Takes the directory and a number that no life before has had. */
+    /** Takes the cluster's directory, the node's index, and a number that no life before has had. */
     public static void main(String[] args) throws InterruptedException {
-        Ledger ledger =
-                new Members(1, 0).builder(0, Path.of(args[0]), List.of()).open();
+        LocalCluster cluster = LocalCluster.attach(Path.of(args[0]));
+        Ledger ledger = SoakLedger.node(cluster, Integer.parseInt(args[1])).open();
         println("UP");
-        KilledNode node = new KilledNode(ledger.account(Members.account(Integer.parseInt(args[1]))));
+        KilledNode node = new KilledNode(ledger.account(cluster.accountKey("life " + args[2])));
         for (int i = 0; i < CALLS; i++) {
             node.call();
         }

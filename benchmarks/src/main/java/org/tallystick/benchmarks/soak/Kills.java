@@ -17,8 +17,9 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.Hash;
+import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
 import picocli.CommandLine;
 
 /** Kills a node under load again and again, and checks after each time what it had acknowledged and all that it keeps. */
@@ -60,35 +61,37 @@ final class Kills implements Callable<Integer> {
     private int slow;
 
     @Override
-    public Integer call() throws Exception {
+    public Integer call() throws InterruptedException {
+        try (LocalCluster cluster = SoakLedger.found(directory, 1, 0)) {
+            return killRepeatedly(cluster);
+        }
+    }
+
+    private int killRepeatedly(LocalCluster cluster) throws InterruptedException {
         SplittableRandom random = new SplittableRandom(seed);
         StoreReport report = null;
         for (int i = 0; i < kills; i++) {
             Set<Hash> now = ConcurrentHashMap.newKeySet();
             long begin = System.nanoTime();
             AtomicLong up = new AtomicLong();
-            try (Child node = new Child(
-                    List.of("-Xmx256m", "-XX:+UseSerialGC"),
-                    KilledNode.class,
-                    List.of(directory.toString(), Integer.toString(i)),
-                    line -> {
+            ChildJvm node = cluster.spawn(
+                    0, SoakLedger.process(KilledNode.class, "256m").arguments(i).onLine(line -> {
                         if (line.equals("UP")) {
                             up.compareAndSet(0, System.nanoTime());
                         } else if (line.length() == 64) { // else it was cut short
                             now.add(Hash.fromHex(line));
                         }
-                    })) {
-                while (up.get() == 0 && node.isAlive()) {
-                    TimeUnit.MILLISECONDS.sleep(5);
-                }
-                TimeUnit.MILLISECONDS.sleep(50 + random.nextInt(1_500));
-                node.kill();
+                    }));
+            while (up.get() == 0 && node.isAlive()) {
+                TimeUnit.MILLISECONDS.sleep(5);
             }
+            TimeUnit.MILLISECONDS.sleep(50 + random.nextInt(1_500));
+            cluster.kill(0);
             long start = up.get() == 0 ? Long.MAX_VALUE : up.get() - begin;
             starts.add(start);
             slow += start > SLOWEST_NANOS ? 1 : 0;
             acknowledged.addAll(now);
-            report = check(i == kills - 1 ? acknowledged : now);
+            report = check(cluster, i == kills - 1 ? acknowledged : now);
             say(
                     "kill %d: up after %.2f s, %d acknowledged, block %d, %s",
                     i + 1, start / 1e9, now.size(), report.height(), report.clean() ? "clean" : report.toString());
@@ -106,12 +109,11 @@ final class Kills implements Callable<Integer> {
         return lost == 0 && unclean == 0 && slow == 0 ? 0 : 1;
     }
 
-    private StoreReport check(Set<Hash> expected) {
-        Members members = new Members(1, 0);
-        StoreReport report = LedgerStores.verify(RocksDbStorage.at(directory), members.genesis(), true);
+    private StoreReport check(LocalCluster cluster, Set<Hash> expected) {
+        StoreReport report = LedgerStores.verify(cluster.storage(0), cluster.genesis(), true);
         unclean += report.clean() ? 0 : 1;
         try (LedgerStore store =
-                RocksDbStorage.at(directory).open(GenesisCodec.chainId(members.genesis()), FinalChain.SCHEMA_VERSION)) {
+                cluster.storage(0).open(GenesisCodec.chainId(cluster.genesis()), FinalChain.SCHEMA_VERSION)) {
             ChainReader reader = new ChainReader(store);
             lost += expected.stream()
                     .filter(id -> reader.transaction(id).isEmpty())

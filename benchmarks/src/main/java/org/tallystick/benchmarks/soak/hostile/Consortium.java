@@ -3,27 +3,22 @@ package org.tallystick.benchmarks.soak.hostile;
 import static org.tallystick.benchmarks.soak.hostile.Participant.accountOf;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.Quota;
@@ -34,12 +29,9 @@ import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
-import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
-import org.tallystick.p2p.NettyTransport;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.Grants;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.storage.rocksdb.RocksDbOptions;
@@ -57,18 +49,31 @@ final class Consortium implements AutoCloseable {
 
     private static final int CALLS_A_PROPOSAL = 13;
 
-    final List<Participant> honest =
-            Stream.of("assen", "breda", "cuijk").map(Participant::named).toList();
+    private static final List<String> NAMES = List.of("assen", "breda", "cuijk", "delft");
+
+    final List<Participant> honest;
     /** The honest organisation whose gateway is attacked. */
-    final Participant victim = honest.get(0);
+    final Participant victim;
 
-    final Participant hostile = Participant.named("delft");
+    final Participant hostile;
 
-    private final Path directory;
-    private final Map<String, Ledger> nodes = new HashMap<>();
+    private final LocalCluster cluster;
 
+    /** Founds the ledger. The hostile organisation comes last, so the other three decide without it. */
     Consortium(Path directory) {
-        this.directory = directory;
+        cluster = LocalCluster.in(directory)
+                .network("hostile")
+                .names(NAMES.toArray(String[]::new))
+                .genesis(Genesis.Builder::closedNetwork)
+                .builtInContracts(TokenContract.ID)
+                .contract(new Grants())
+                .found();
+        int last = cluster.size() - 1;
+        honest = IntStream.range(0, last)
+                .mapToObj(index -> Participant.of(cluster, index))
+                .toList();
+        victim = honest.get(0);
+        hostile = Participant.of(cluster, last);
     }
 
     private List<Participant> all() {
@@ -77,25 +82,15 @@ final class Consortium implements AutoCloseable {
 
     /** Opens the nodes, admits all accounts, and sets the hostile organisation's quota. */
     void start() {
-        Genesis genesis = genesis();
-        List<InetSocketAddress> peers = new ArrayList<>();
+        RocksDbOptions options = RocksDbOptions.defaults().withWriteBufferBytes(WRITE_BUFFER);
         for (Participant member : all()) {
-            Ledger node = Ledger.builder()
-                    .genesis(genesis)
-                    .identity(member.identity())
-                    .contract(new Grants())
-                    .engine(new BftEngine())
-                    .storage(RocksDbStorage.at(
-                            directory.resolve(member.name()),
-                            RocksDbOptions.defaults().withWriteBufferBytes(WRITE_BUFFER)))
-                    .transport(NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(peers)))
-                    .service(HttpGateway.listen("127.0.0.1", 0).publicScope(""))
-                    .open();
-            nodes.put(member.name(), node);
-            int port = Integer.parseInt(node.operations().listenAddress().split(":")[1]);
-            peers.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            cluster.start(
+                    member.index(),
+                    node -> node.storage(RocksDbStorage.at(
+                                    cluster.storage(member.index()).directory(), options))
+                            .service(HttpGateway.listen("127.0.0.1", 0).publicScope("")));
         }
-        nodes.values().forEach(node -> node.ready().join());
+        cluster.awaitRunning();
         List<Call<?>> calls = new ArrayList<>();
         for (Participant member : all()) {
             Stream.concat(member.staff().stream(), Stream.of(member.stopper()))
@@ -106,44 +101,13 @@ final class Consortium implements AutoCloseable {
         }
         calls.add(new QuotaRecords.SetQuota(hostile.name(), Optional.of(HOSTILE_QUOTA)));
         for (int from = 0; from < calls.size(); from += CALLS_A_PROPOSAL) {
-            decide(calls.subList(from, Math.min(calls.size(), from + CALLS_A_PROPOSAL)));
-        }
-    }
-
-    private Genesis genesis() {
-        List<Governor> governors = all().stream()
-                .map(member -> new Governor(
-                        member.name(),
-                        accountOf(member.governor()),
-                        Participant.key(member.name() + " recovery").publicKey()))
-                .sorted(Comparator.comparing(Governor::account))
-                .toList();
-        Genesis.Builder genesis = Genesis.builder("hostile", BftEngine.NAME, Instant.EPOCH)
-                .closedNetwork()
-                .governance(new Governance(governors, 3, 3))
-                .contract(TokenContract.ID, TokenContract.VERSION)
-                .contract(AccessContract.ID, AccessContract.VERSION)
-                .contract(new Grants().ref());
-        all().forEach(member -> genesis.validator(member.identity().validator(member.name())));
-        return genesis.build();
-    }
-
-    private void decide(List<Call<?>> calls) {
-        Ledger node = node(victim);
-        Hash proposal = node.account(victim.governor())
-                .call(new GovernanceContract.Propose(node.governance().proposal(calls.toArray(Call<?>[]::new))))
-                .join()
-                .resultOrThrow();
-        for (Participant other : honest.subList(1, honest.size())) {
-            node.account(other.governor())
-                    .call(new GovernanceContract.Approve(accountOf(victim.governor()), proposal))
-                    .join()
-                    .resultOrThrow();
+            List<Call<?>> part = calls.subList(from, Math.min(calls.size(), from + CALLS_A_PROPOSAL));
+            cluster.decide(part.toArray(Call<?>[]::new));
         }
     }
 
     Ledger node(Participant of) {
-        return nodes.get(of.name());
+        return cluster.node(of.index());
     }
 
     URI gateway(Participant of) {
@@ -190,11 +154,11 @@ final class Consortium implements AutoCloseable {
 
     /** The size of all files of the attacked organisation's node. */
     long diskBytes() throws IOException {
-        return ProcessUsage.directoryBytes(directory.resolve(victim.name()));
+        return ProcessUsage.directoryBytes(cluster.directory(victim.index()));
     }
 
     @Override
     public void close() {
-        nodes.values().parallelStream().forEach(Ledger::close);
+        cluster.close();
     }
 }

@@ -1,0 +1,197 @@
+package org.tallystick.benchmarks.soak;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.Duties;
+import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.projection.Grants;
+import org.tallystick.projection.SqlProjection;
+
+/** The process of a holder. It answers each command on its standard input with one line: a result, or an exception. */
+final class HolderProgram {
+    /** Stands before a result. */
+    static final String SUCCESS = "ok ";
+
+    /** The attachments of one deposit, and of one order. */
+    private static final int BATCH = 100;
+
+    private static final int RETENTION_DAYS = 365;
+    private static final int MARKS_IN_A_LARGE_BILL = 10_000;
+    private static final int MARKS_IN_A_SMALL_BILL = 50;
+    private static final Duration READINESS_LIFETIME = Duration.ofMinutes(5);
+    private static final int LEAVER = 3;
+    private static final int NEWCOMER = 4;
+
+    private final LocalCluster cluster;
+    private final Ledger ledger;
+    private final AccountClient council;
+
+    private HolderProgram(LocalCluster cluster, Ledger ledger) {
+        this.cluster = cluster;
+        this.ledger = ledger;
+        this.council = ledger.account(cluster.governorKey(0));
+    }
+
+    /** Takes the cluster's directory, the node's index, and the code of a declared loss if there is one. */
+    public static void main(String[] words) {
+        int index = Integer.parseInt(words[1]);
+        try (LocalCluster cluster = LocalCluster.attach(Path.of(words[0]))) {
+            Ledger ledger = cluster.start(index, node -> {
+                Stream.of(words).skip(2).forEach(node::declareLoss);
+                if (index == NEWCOMER) {
+                    node.service(SqlProjection.embedded(cluster.directory(index)));
+                }
+                return node.contract(new Grants()).holdFor(cluster.name(0));
+            });
+            HolderProgram program = new HolderProgram(cluster, ledger);
+            BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            commands.lines().map(program::answer).forEach(System.out::println);
+        }
+    }
+
+    private String answer(String line) {
+        List<String> words = List.of(line.split(" "));
+        try {
+            require(ledger.health().isRunning(), ledger.health().describe());
+            return SUCCESS + run(words.get(0), words.subList(1, words.size()));
+        } catch (RuntimeException e) {
+            return e.toString().replace('\n', ' ');
+        }
+    }
+
+    private Object run(String command, List<String> arguments) {
+        return switch (command) {
+            case "controller" -> decide(makeTheCouncilController());
+            case "holders" -> decide(setHolders(arguments));
+            case "epoch" -> decide(new Change.SetParameters(ledger.config().parameters()));
+            case "replace" ->
+                decide(new Change.ReplaceValidator(cluster.validator(LEAVER).key(), cluster.validator(NEWCOMER)));
+            case "ready" -> announceReadiness();
+            case "deposit" -> deposit();
+            case "erase" -> erase(arguments.stream().map(Hash::fromHex).toList());
+            case "loss" -> lossCode(arguments.get(0));
+            case "backup" -> backUp(Path.of(String.join(" ", arguments)));
+            case "receipt" -> receipt(Long.parseLong(arguments.get(0)));
+            case "settled" -> settled(Long.parseLong(arguments.get(0)));
+            default -> throw new IllegalArgumentException("there is no command " + command);
+        };
+    }
+
+    private String decide(Call<?> call) {
+        cluster.decide(call);
+        return "decided";
+    }
+
+    private Call<?> makeTheCouncilController() {
+        return new AccessContract.Grant(
+                new AccessContract.Holder(AttachmentsContract.CONTROLLER, council.id(), ""),
+                AccessContract.Terms.UNLIMITED);
+    }
+
+    private Call<?> setHolders(List<String> indexes) {
+        List<PublicKey> holders = indexes.stream().map(this::nodeKey).toList();
+        return new SetClass(new DataClass(cluster.name(0), "benefits"), RETENTION_DAYS, 0, holders);
+    }
+
+    private PublicKey nodeKey(String index) {
+        return cluster.identity(Integer.parseInt(index)).nodeId().key();
+    }
+
+    private Object announceReadiness() {
+        Call<?> ready = new GovernanceContract.Ready(
+                ledger.governance().readiness(READINESS_LIFETIME).orElseThrow());
+        return council.call(ready).join().resultOrThrow();
+    }
+
+    /** Deposits one large bill and many small ones at the same time, and returns their commitments. */
+    private String deposit() {
+        List<CompletableFuture<CallResult<Hash>>> calls = IntStream.range(0, BATCH)
+                .mapToObj(number -> bill(number == 0 ? MARKS_IN_A_LARGE_BILL : MARKS_IN_A_SMALL_BILL))
+                .map(bill -> council.call(new Grants.Prove(Attachment.of(bill))))
+                .toList();
+        return calls.stream().map(call -> call.join().resultOrThrow().toHex()).collect(Collectors.joining(" "));
+    }
+
+    private static Grants.Bill bill(int marks) {
+        return new Grants.Bill(HolderProcess.MARK, Blob.of(Bytes.utf8(HolderProcess.MARK.repeat(marks))));
+    }
+
+    /** Returns the number of the order, which an attempt before a kill may have given already. */
+    private long erase(List<Hash> commitments) {
+        Optional<Long> earlierOrder = ledger.query(new EntryOf(commitments.get(0)))
+                .join()
+                .orElseThrow()
+                .erasure();
+        return earlierOrder.orElseGet(
+                () -> council.call(new Erase(commitments)).join().resultOrThrow());
+    }
+
+    private String lossCode(String index) {
+        return ledger.query(new DutiesOf(AccountCodec.idOf(nodeKey(index))))
+                .join()
+                .store()
+                .lossCode();
+    }
+
+    private long backUp(Path file) {
+        return ledger.operations().backup(file).join().height();
+    }
+
+    private String receipt(long order) {
+        return ledger.prove(new ReceiptOf(order))
+                .join()
+                .resultOrThrow()
+                .toBytes()
+                .toHex();
+    }
+
+    /** Fails until this node holds all but those of a number of orders, and has signed for these. */
+    private Object settled(long orders) {
+        Duties duties = ledger.query(
+                        new DutiesOf(AccountCodec.idOf(ledger.nodeId().key())))
+                .join();
+        LedgerAttachments.AttachmentUsage usage = ledger.attachments().usage();
+        require(
+                usage.count() - usage.unnamed() == duties.totals().entries() - BATCH * orders
+                        && usage.missing() + usage.openOrders() == 0
+                        && duties.confirmed().orElse(0L) == orders,
+                usage + " " + duties);
+        return usage;
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalStateException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package org.tallystick.benchmarks.soak;
+
+import java.nio.file.Path;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.storage.rocksdb.RocksDbOptions;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+
+/** The ledger on which stores are stressed: tokens, {@link FillContract}, no governors, and nodes that keep little in memory. */
+final class SoakLedger {
+    /** Small, so that sorted files come about early. */
+    private static final long WRITE_BUFFER_BYTES = 8 << 20;
+
+    private SoakLedger() {}
+
+    /** Founds the ledger in a directory, or resumes it. */
+    static LocalCluster found(Path directory, int validators, int observers) {
+        return LocalCluster.in(directory)
+                .network("soak")
+                .validators(validators)
+                .observers(observers)
+                .governors()
+                .builtInContracts(TokenContract.ID)
+                .genesis(genesis -> genesis.contract(FillContract.ID, FillContract.VERSION))
+                .found();
+    }
+
+    /** A node of the cluster, with its own store. */
+    static LedgerBuilder node(LocalCluster cluster, int index) {
+        return configure(cluster.builder(index), cluster.storage(index).directory());
+    }
+
+    /** Gives a node the settings of this ledger, and a store in any directory. */
+    static LedgerBuilder configure(LedgerBuilder node, Path store) {
+        return node.storage(
+                        RocksDbStorage.at(store, RocksDbOptions.defaults().withWriteBufferBytes(WRITE_BUFFER_BYTES)))
+                .contract(new FillContract())
+                .signatures(SignatureProvider.PORTABLE);
+    }
+
+    /** The command for a node in a process of its own, which logs nothing. */
+    static ChildJvm.Command process(Class<?> program, String heap) {
+        return ChildJvm.command(program)
+                .jvmOptions("-Xmx" + heap, "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED")
+                .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=off");
+    }
+}
