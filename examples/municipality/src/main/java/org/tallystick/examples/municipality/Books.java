@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Deque;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.BlockListener;
@@ -53,8 +55,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 
-/** Indexes of the ledger's events, rebuilt from the blocks at each start. They hold no personal data. One thread writes, all read. */
+/**
+ * Indexes of the ledger's events, rebuilt from the blocks at each start. They hold no personal data.
+ *
+ * <p>The thread that delivers blocks writes them, and any thread may read them.
+ */
 final class Books implements BlockListener {
+    private static final Duration INDEXING_PATIENCE = Duration.ofSeconds(5);
+
+    /** The total of a scheme to which a line of its journal adds. */
     enum Posting {
         GRANTED,
         PAID,
@@ -72,18 +81,37 @@ final class Books implements BlockListener {
             Hash transaction,
             Optional<Hash> consent) {}
 
+    /** A payment as it stands now. {@code consent} is the transaction that began it. */
     record Sale(PaymentId id, Payment payment, Hash consent) {}
 
     final Map<Scheme, Offer> offers = new ConcurrentSkipListMap<>(Comparator.comparing(Scheme::name));
+
+    /** The grant of each right and its corrections, the newest first. */
     final Map<Owner, List<Granted>> grants = new ConcurrentHashMap<>();
+
+    /** The limit of each phone, card and coupon of a right. Zero means blocked. */
     final Map<Owner, Map<AccountId, Amount>> cards = new ConcurrentHashMap<>();
+
     final Map<PaymentId, Sale> sales = new ConcurrentHashMap<>();
+
+    /** The shops and families that have ever taken part in a payment as its payee. */
     final Set<Member> payees = ConcurrentHashMap.newKeySet();
+
     final Map<PayoutId, Payout> payouts = new ConcurrentHashMap<>();
+
+    /** The entry of a bank statement that debited each payout. */
     final Map<PayoutId, Hash> debits = new ConcurrentHashMap<>();
+
+    /** When a payout to a payee last came back. */
     final Map<Member, Instant> returns = new ConcurrentHashMap<>();
+
+    /** When each payout period was closed. */
     final NavigableMap<Long, Instant> periods = new ConcurrentSkipListMap<>();
+
+    /** The dossier of the family that has activated each phone. */
     final Map<AccountId, Hash> phones = new ConcurrentHashMap<>();
+
+    /** The numbers of the orders to erase, the newest first. */
     final Deque<Long> erasures = new ConcurrentLinkedDeque<>();
 
     private final Map<Hash, Credential> credentials = new ConcurrentHashMap<>();
@@ -93,11 +121,12 @@ final class Books implements BlockListener {
     private final Consumer<Event> dossiers;
     private long height; // guarded by this
 
+    /** {@code dossiers} is told of the events that concern personal data. */
     Books(Ledger ledger, Consumer<Event> dossiers) {
         this.dossiers = dossiers;
         this.contracts = Stream.of(Booked.class, Filed.class, ErasureOrdered.class)
                 .map(ledger.state()::codec)
-                .collect(Collectors.toMap(ContractCodec::id, same -> same));
+                .collect(Collectors.toMap(ContractCodec::id, Function.identity()));
     }
 
     Credential credential(Hash id) {
@@ -113,6 +142,7 @@ final class Books implements BlockListener {
         return Stream.ofNullable(journals.get(scheme)).flatMap(Queue::stream);
     }
 
+    /** Whether a right is not blocked and has something left. */
     boolean canPay(Owner owner) {
         Granted grant = grants.get(owner).get(0);
         long spent = salesOf(owner)
@@ -124,16 +154,17 @@ final class Books implements BlockListener {
         return grant.active() && spent < grant.granted().units();
     }
 
+    /** Periods count from 1. */
     long openPeriod() {
         return periods.size() + 1L;
     }
 
-    /** Waits up to five seconds for a block to be indexed. */
+    /** Waits until the block at a height is indexed; throws {@link LedgerBusyException} if that takes too long. */
     synchronized void await(long wanted) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+        long end = System.nanoTime() + INDEXING_PATIENCE.toNanos();
         try {
             while (height < wanted && end - System.nanoTime() > 0) {
-                wait(500);
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -164,44 +195,20 @@ final class Books implements BlockListener {
 
     private void index(Event event, FinalBlock block, Hash transaction) {
         if (event instanceof Booked booked) {
-            book(booked, block, transaction);
+            indexBooking(booked, block, transaction);
         } else if (event instanceof Granted grant) {
-            List<Granted> before = grants.getOrDefault(grant.owner(), List.of());
-            long more = grant.granted().units()
-                    - (before.isEmpty() ? 0 : before.get(0).granted().units());
-            grants.put(
-                    grant.owner(),
-                    Stream.concat(Stream.of(grant), before.stream()).toList());
-            post(
-                    grant.owner().scheme(),
-                    new JournalLine(
-                            Posting.GRANTED,
-                            block.timestamp(),
-                            block.height(),
-                            more,
-                            grant.owner().person(),
-                            Optional.empty(),
-                            transaction,
-                            Optional.empty()));
-        } else if (event instanceof CardSet set
-                && !set.card().hash().equals(set.owner().person())) {
-            cards.computeIfAbsent(set.owner(), any -> new ConcurrentHashMap<>()).put(set.card(), set.upTo());
+            indexGrant(grant, block, transaction);
+        } else if (event instanceof CardSet card) {
+            indexCard(card);
         } else if (event instanceof PaidOut paid) {
-            payouts.put(paid.id(), paid.payout());
-            if (paid.payout().settlement() == Settlement.RETURNED) {
-                returns.put(paid.id().payee(), block.timestamp());
-            } else if (paid.payout().settlement() == Settlement.DEBITED) {
-                debits.put(paid.id(), paid.payout().entry());
-            }
+            indexPayout(paid, block.timestamp());
         } else if (event instanceof PeriodClosed closed) {
             periods.put(closed.period(), block.timestamp());
         } else if (event instanceof Described described) {
             offers.put(described.scheme(), described.offer());
             dossiers.accept(described);
         } else if (event instanceof CredentialSet set) {
-            credential(set.id()).phone().ifPresent(phones::remove);
-            credentials.put(set.id(), set.credential());
-            set.credential().phone().ifPresent(phone -> phones.put(phone, set.id()));
+            indexCredential(set);
             dossiers.accept(set);
         } else if (event instanceof ErasureOrdered ordered) {
             erasures.addFirst(ordered.order());
@@ -211,7 +218,52 @@ final class Books implements BlockListener {
         }
     }
 
-    private void book(Booked booked, FinalBlock block, Hash transaction) {
+    /** The event has the new total of a right; the journal gets the difference. */
+    private void indexGrant(Granted grant, FinalBlock block, Hash transaction) {
+        Owner owner = grant.owner();
+        List<Granted> earlier = grants.getOrDefault(owner, List.of());
+        long unitsBefore = earlier.isEmpty() ? 0 : earlier.get(0).granted().units();
+        long difference = grant.granted().units() - unitsBefore;
+        grants.put(owner, Stream.concat(Stream.of(grant), earlier.stream()).toList());
+        post(
+                owner.scheme(),
+                new JournalLine(
+                        Posting.GRANTED,
+                        block.timestamp(),
+                        block.height(),
+                        difference,
+                        owner.person(),
+                        Optional.empty(),
+                        transaction,
+                        Optional.empty()));
+    }
+
+    private void indexCard(CardSet set) {
+        // A right is issued on a card that is named after the pseudonym. No key belongs to it.
+        boolean isPlaceholder = set.card().hash().equals(set.owner().person());
+        if (!isPlaceholder) {
+            cards.computeIfAbsent(set.owner(), owner -> new ConcurrentHashMap<>())
+                    .put(set.card(), set.upTo());
+        }
+    }
+
+    private void indexPayout(PaidOut paid, Instant time) {
+        payouts.put(paid.id(), paid.payout());
+        if (paid.payout().settlement() == Settlement.RETURNED) {
+            returns.put(paid.id().payee(), time);
+        } else if (paid.payout().settlement() == Settlement.DEBITED) {
+            debits.put(paid.id(), paid.payout().entry());
+        }
+    }
+
+    private void indexCredential(CredentialSet set) {
+        credential(set.id()).phone().ifPresent(phones::remove);
+        credentials.put(set.id(), set.credential());
+        set.credential().phone().ifPresent(phone -> phones.put(phone, set.id()));
+    }
+
+    /** A payment that is booked as paid for a second time has been refunded, in whole or in part. */
+    private void indexBooking(Booked booked, FinalBlock block, Hash transaction) {
         Payment payment = booked.payment();
         Purchase purchase = payment.purchase();
         Sale before = sales.get(booked.id());
@@ -221,7 +273,7 @@ final class Books implements BlockListener {
             payees.add(new Member(purchase.scheme(), purchase.shop()));
             for (Object party : List.of(purchase.shop(), new Owner(purchase.scheme(), payment.person()))) {
                 salesByParty
-                        .computeIfAbsent(party, any -> new ConcurrentLinkedDeque<>())
+                        .computeIfAbsent(party, absent -> new ConcurrentLinkedDeque<>())
                         .addFirst(sale.id());
             }
         }
@@ -244,7 +296,7 @@ final class Books implements BlockListener {
 
     private void post(Scheme scheme, JournalLine line) {
         if (line.units() != 0) {
-            journals.computeIfAbsent(scheme, any -> new ConcurrentLinkedQueue<>())
+            journals.computeIfAbsent(scheme, absent -> new ConcurrentLinkedQueue<>())
                     .add(line);
         }
     }

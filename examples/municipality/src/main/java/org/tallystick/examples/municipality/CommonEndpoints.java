@@ -21,6 +21,9 @@ import org.tallystick.model.Amount;
 
 /** What the application beside every node offers: the schemes, signing in, and the journal for an auditor. */
 record CommonEndpoints(TownService town, TownNode node) {
+    private static final Duration WORKING_DAY = Duration.ofHours(12);
+    private static final int JOURNAL_LINES_PER_PAGE = 5_000;
+
     record SchemeView(Scheme scheme, Offer offer, Terms terms, State state, boolean ended) {}
 
     record About(String name, String help, Instant now, AccountId office, List<SchemeView> schemes) {}
@@ -30,25 +33,21 @@ record CommonEndpoints(TownService town, TownNode node) {
 
     @Endpoint(Caller.ANYONE)
     About about() {
-        return new About(
-                node.name(),
-                node.help(),
-                town.now(),
-                town.office.id(),
-                town.books.offers.keySet().stream()
-                        .map(scheme -> {
-                            Plan plan = town.plan(scheme);
-                            return new SchemeView(
-                                    scheme, town.offer(scheme), plan.terms(), plan.state(), town.hasEnded(plan));
-                        })
-                        .toList());
+        List<SchemeView> schemes =
+                town.books.offers.keySet().stream().map(this::viewOf).toList();
+        return new About(node.name(), node.help(), town.now(), town.office.id(), schemes);
+    }
+
+    private SchemeView viewOf(Scheme scheme) {
+        Plan plan = town.plan(scheme);
+        return new SchemeView(scheme, town.offer(scheme), plan.terms(), plan.state(), town.hasEnded(plan));
     }
 
     /** Gives the key in the caller's browser its role on the ledger for a working day. */
     @Endpoint(Caller.ANYONE)
     void signIn(AccountId caller, String ticket) {
         String role = node.identities().roleOf(ticket).orElseThrow(() -> new OperationRejectedException("NotSignedIn"));
-        Instant until = town.now().plus(Duration.ofHours(12));
+        Instant until = town.now().plus(WORKING_DAY);
         town.call(new AccessContract.GrantToGuest(
                 new AccessContract.Holder(role, caller, ""),
                 new AccessContract.Terms(Optional.of(until), Amount.ZERO)));
@@ -77,7 +76,11 @@ record CommonEndpoints(TownService town, TownNode node) {
     /** 5,000 lines after the first {@code skip}. */
     @Endpoint(Caller.AUDITOR)
     List<Books.JournalLine> journal(Scheme scheme, int skip) {
-        return town.books.journal(scheme).skip(skip).limit(5_000).toList();
+        return town.books
+                .journal(scheme)
+                .skip(skip)
+                .limit(JOURNAL_LINES_PER_PAGE)
+                .toList();
     }
 
     @Endpoint(Caller.OFFICER)

@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -41,9 +42,13 @@ final class Dossiers {
     /** The purpose that the log of readings shows. */
     private static final String PURPOSE = "administration";
 
+    /** How long a request waits for another thread that is reading dossiers. */
+    private static final Duration READING_PATIENCE = Duration.ofSeconds(2);
+
     /** A version of a dossier. */
     record Sheet<M>(Hash id, Hash commitment, Instant at, M matter) {}
 
+    /** A child, and the dossier of its family. */
     record Relative(Hash family, Child child) {}
 
     private final TownService town;
@@ -57,6 +62,7 @@ final class Dossiers {
         this.town = town;
     }
 
+    /** Queues an event for {@link #catchUp}. Does not block, so the thread that delivers blocks can call it. */
     void note(Event event) {
         unread.add(event);
     }
@@ -64,7 +70,7 @@ final class Dossiers {
     /** Reads what has changed. It fails rather than go on without a dossier, or a family could get its rights twice. */
     void catchUp() {
         try {
-            if (!reading.tryLock(2, TimeUnit.SECONDS)) {
+            if (!reading.tryLock(READING_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new LedgerBusyException("the application is still reading dossiers");
             }
         } catch (InterruptedException e) {
@@ -72,8 +78,9 @@ final class Dossiers {
             throw new LedgerBusyException("the application is closing");
         }
         try {
-            for (; !unread.isEmpty(); unread.remove()) {
+            while (!unread.isEmpty()) {
                 apply(unread.peek());
+                unread.remove(); // only now, so that an event that failed is tried again
             }
         } finally {
             reading.unlock();
@@ -81,39 +88,42 @@ final class Dossiers {
     }
 
     private void apply(Event event) {
-        if (event instanceof Filed filed
-                && town.ask(new EntryOf(filed.commitment()))
-                        .orElseThrow()
-                        .erasure()
-                        .isEmpty()) {
-            Sheet<Matter> sheet = new Sheet<>(
-                    filed.id(),
-                    filed.commitment(),
-                    filed.at(),
-                    read(filed.commitment()).matter());
-            versions.put(
-                    filed.id(),
-                    Stream.concat(Stream.of(sheet), history(filed.id()).stream())
-                            .toList());
-            index(filed.id());
+        if (event instanceof Filed filed && !isErased(filed.commitment())) {
+            addVersion(filed);
         } else if (event instanceof CredentialSet set) {
             index(set.id());
         } else if (event instanceof Described) {
             versions.keySet().forEach(this::index);
         } else if (event instanceof ErasureOrdered ordered) {
-            Set<Hash> erased = Set.copyOf(town.ask(new ReceiptOf(ordered.order()))
-                    .orElseThrow()
-                    .order()
-                    .commitments());
-            versions.replaceAll((id, all) -> all.stream()
-                    .filter(version -> !erased.contains(version.commitment()))
-                    .toList());
-            versions.values().removeIf(List::isEmpty);
-            letters.values().retainAll(versions.keySet());
-            relatives.values().removeIf(relative -> !versions.containsKey(relative.family()));
+            dropErased(ordered.order());
         }
     }
 
+    private boolean isErased(Hash commitment) {
+        return town.ask(new EntryOf(commitment)).orElseThrow().erasure().isPresent();
+    }
+
+    private void addVersion(Filed filed) {
+        Matter matter = read(filed.commitment()).matter();
+        Sheet<Matter> newest = new Sheet<>(filed.id(), filed.commitment(), filed.at(), matter);
+        List<Sheet<Matter>> older = history(filed.id());
+        versions.put(
+                filed.id(), Stream.concat(Stream.of(newest), older.stream()).toList());
+        index(filed.id());
+    }
+
+    private void dropErased(long order) {
+        Set<Hash> erased =
+                Set.copyOf(town.ask(new ReceiptOf(order)).orElseThrow().order().commitments());
+        versions.replaceAll((id, sheets) -> sheets.stream()
+                .filter(sheet -> !erased.contains(sheet.commitment()))
+                .toList());
+        versions.values().removeIf(List::isEmpty);
+        letters.values().retainAll(versions.keySet());
+        relatives.values().removeIf(relative -> !versions.containsKey(relative.family()));
+    }
+
+    /** Lets a family be found by its present letter, and by the pseudonyms of its children in all schemes. */
     private void index(Hash id) {
         find(id, Family.class).ifPresent(family -> {
             letters.put(letter(family), id);
@@ -123,6 +133,7 @@ final class Dossiers {
         });
     }
 
+    /** Fetches and decrypts one version, with its photo. The log of readings records that. */
     Dossier read(Hash commitment) {
         return town.ledger
                 .attachments()
@@ -152,18 +163,20 @@ final class Dossiers {
         return Optional.ofNullable(relatives.get(owner));
     }
 
+    /** All versions of a dossier that are not erased, the newest first. */
     List<Sheet<Matter>> history(Hash id) {
         return versions.getOrDefault(id, List.of());
     }
 
+    /** The newest version of a dossier; empty if there is none, or if it is of another kind. */
     <M> Optional<Sheet<M>> find(Hash id, Class<M> kind) {
-        List<Sheet<Matter>> all = history(id);
-        return all.isEmpty() || !kind.isInstance(all.get(0).matter())
-                ? Optional.empty()
-                : Optional.of(all.get(0))
-                        .map(newest -> new Sheet<>(id, newest.commitment(), newest.at(), kind.cast(newest.matter())));
+        return history(id).stream()
+                .findFirst()
+                .filter(newest -> kind.isInstance(newest.matter()))
+                .map(newest -> new Sheet<>(id, newest.commitment(), newest.at(), kind.cast(newest.matter())));
     }
 
+    /** As {@link #find}, but rejects the operation if there is no such dossier. */
     <M> Sheet<M> get(Hash id, Class<M> kind) {
         return find(id, kind).orElseThrow(() -> new OperationRejectedException("NotFound"));
     }

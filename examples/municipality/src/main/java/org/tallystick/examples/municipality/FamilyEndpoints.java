@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
@@ -38,6 +37,7 @@ import org.tallystick.examples.municipality.Casework.Family;
 import org.tallystick.examples.municipality.Casework.SetCredential;
 import org.tallystick.examples.municipality.Dossiers.Sheet;
 import org.tallystick.examples.municipality.Endpoint.Caller;
+import org.tallystick.examples.municipality.TownService.Medium;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -45,7 +45,13 @@ import org.tallystick.model.Hash;
 
 /** A family as it sees itself on its phone, and as the officer sees and corrects it. */
 record FamilyEndpoints(TownService town) {
-    private static final int MAX_CARDS = 200; // of a right, blocked ones included
+    /** The most cards of a right, blocked ones included. */
+    private static final int MAX_CARDS = 200;
+
+    /** The most families, payments or erasures in one answer. */
+    private static final int MAX_LISTED = 50;
+
+    private static final int LETTERS_PER_PAGE = 100;
 
     /** A fixed list, because the reason stays on the ledger for good. */
     enum Correction {
@@ -55,6 +61,14 @@ record FamilyEndpoints(TownService town) {
 
     record Spending(AccountId card, String number, Instant at, String shop, Amount amount, Amount refunded) {}
 
+    /**
+     * A right as the pages show it.
+     *
+     * @param phone the accounts of the phone keys that can pay with it
+     * @param papers the number of cards and coupons that can pay with it
+     * @param grants the grant and its corrections, the newest first
+     * @param spent the latest payments, the newest first
+     */
     record RightView(
             Owner owner,
             Amount left,
@@ -68,6 +82,7 @@ record FamilyEndpoints(TownService town) {
 
     record Household(Hash id, String number, String name, String address, boolean activated) {}
 
+    /** {@code edition} goes up with each new letter or phone. */
     record FamilyView(Household household, int edition, String iban, List<ChildView> children) {}
 
     record Letter(Household household, String code) {}
@@ -89,7 +104,7 @@ record FamilyEndpoints(TownService town) {
 
     private void changePhone(Sheet<Family> family, Credential old, Optional<AccountId> phone) {
         town.call(new SetCredential(family.id(), old, new Credential(old.edition() + 1, phone, 0)));
-        town.callAll(town.blocking(town.rightsOf(family.matter().children()), true));
+        town.callAll(town.blocking(town.rightsOf(family.matter().children()), Medium.PHONE));
     }
 
     /** Puts rights on keys that the phone has made, one for each. */
@@ -103,7 +118,7 @@ record FamilyEndpoints(TownService town) {
             Map<AccountId, Amount> cards = town.books.cards.getOrDefault(key.owner(), Map.of());
             require(cards.size() < MAX_CARDS, "TooMany");
             if (!cards.containsKey(key.card())) {
-                calls.addAll(town.blocking(List.of(key.owner()), true));
+                calls.addAll(town.blocking(List.of(key.owner()), Medium.PHONE));
                 calls.add(new SetCard(key.owner(), key.card(), AccessContract.ANY_AMOUNT));
             }
         }
@@ -124,6 +139,7 @@ record FamilyEndpoints(TownService town) {
         return family(ownFamily(caller).id());
     }
 
+    /** The code that activates the family's next phone. */
     @Endpoint(Caller.HOLDER)
     String movingCode(AccountId caller) {
         return town.dossiers.letter(ownFamily(caller));
@@ -139,20 +155,19 @@ record FamilyEndpoints(TownService town) {
         String wanted = searchable(search);
         return town.dossiers
                 .all(Family.class)
-                .filter(sheet -> {
-                    Family one = sheet.matter();
-                    return searchable(one.number()
-                                    + one.name()
-                                    + one.address()
-                                    + one.children().stream().map(Child::name).toList())
-                            .contains(wanted);
-                })
+                .filter(sheet -> searchable(sheet.matter()).contains(wanted))
                 .map(this::household)
                 .sorted(Comparator.comparing(Household::name))
-                .limit(50)
+                .limit(MAX_LISTED)
                 .toList();
     }
 
+    private static String searchable(Family family) {
+        List<String> children = family.children().stream().map(Child::name).toList();
+        return searchable(family.number() + family.name() + family.address() + children);
+    }
+
+    /** Without accents, spaces and capitals. */
     private static String searchable(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFD)
                 .replaceAll("[\\p{M} ]", "")
@@ -172,35 +187,33 @@ record FamilyEndpoints(TownService town) {
     @Endpoint(Caller.OFFICER)
     FamilyView family(Hash id) {
         Sheet<Family> sheet = town.dossiers.get(id, Family.class);
-        return new FamilyView(
-                household(sheet),
-                town.books.credential(id).edition(),
-                sheet.matter().iban(),
-                sheet.matter().children().stream()
-                        .map(child -> new ChildView(
-                                child.name(),
-                                child.born(),
-                                town.rightsOf(List.of(child)).stream()
-                                        .map(this::view)
-                                        .toList()))
-                        .toList());
+        int edition = town.books.credential(id).edition();
+        List<ChildView> children =
+                sheet.matter().children().stream().map(this::childView).toList();
+        return new FamilyView(household(sheet), edition, sheet.matter().iban(), children);
     }
 
-    private RightView view(Owner owner) {
+    private ChildView childView(Child child) {
+        List<RightView> rights =
+                town.rightsOf(List.of(child)).stream().map(this::rightView).toList();
+        return new ChildView(child.name(), child.born(), rights);
+    }
+
+    private RightView rightView(Owner owner) {
         Right right = town.right(owner);
         List<Spending> spent = town.books
                 .salesOf(owner)
                 .filter(sale -> sale.payment().booking() != Booking.CANCELLED
                         && sale.payment().booking() != Booking.CLAIMED)
-                .limit(50)
+                .limit(MAX_LISTED)
                 .map(this::spending)
                 .toList();
         return new RightView(
                 owner,
                 right.budget().left(),
                 right.active(),
-                town.cardsOf(owner, true),
-                town.cardsOf(owner, false).size(),
+                town.cardsOf(owner, Medium.PHONE),
+                town.cardsOf(owner, Medium.PAPER).size(),
                 town.books.grants.get(owner),
                 spent);
     }
@@ -228,7 +241,7 @@ record FamilyEndpoints(TownService town) {
                 .filter(family -> family.matter().number().compareTo(after) > 0
                         && !household(family).activated())
                 .sorted(Comparator.comparing(family -> family.matter().number()))
-                .limit(100)
+                .limit(LETTERS_PER_PAGE)
                 .map(this::letter)
                 .toList();
     }
@@ -263,44 +276,57 @@ record FamilyEndpoints(TownService town) {
     /** Erases all versions of the family's dossier, requests and questions; its own dossier last, so that this can be repeated. */
     @Endpoint(Caller.OFFICER)
     void eraseFamily(Hash id) {
-        for (Owner owner :
-                town.rightsOf(town.dossiers.get(id, Family.class).matter().children())) {
-            require(
-                    town.hasEnded(town.plan(owner.scheme()))
-                            || !town.right(owner).active(),
-                    "StillRunning");
-            require(town.right(owner).budget().reserved().isZero(), "StillOwed");
-        }
-        for (Sheet<CostClaim> claim : town.dossiers.claimsOf(id)) {
-            Member payee = new Member(
-                    claim.matter().owner().scheme(), claim.matter().payment().card());
-            Shop account = town.ask(new ShopOf(payee.scheme(), payee.account()));
-            require(account.earned().compareTo(account.paidOut()) <= 0, "StillOwed");
-            town.books.payouts.forEach((payout, state) ->
-                    require(!payout.payee().equals(payee) || state.settlement() != Settlement.ORDERED, "StillOwed"));
-        }
-        Stream<Hash> related = Stream.concat(
-                        town.dossiers.claimsOf(id).stream(), town.dossiers.questionsOf(id).stream())
-                .map(Sheet::id);
-        List<Hash> all = Stream.concat(related, Stream.of(id))
+        Family family = town.dossiers.get(id, Family.class).matter();
+        town.rightsOf(family.children()).forEach(this::requireAtRest);
+        List<Sheet<CostClaim>> claims = town.dossiers.claimsOf(id);
+        claims.forEach(claim -> requirePaidOut(claim.matter()));
+
+        List<Hash> dossiers = new ArrayList<>();
+        claims.forEach(claim -> dossiers.add(claim.id()));
+        town.dossiers.questionsOf(id).forEach(question -> dossiers.add(question.id()));
+        dossiers.add(id);
+        eraseAllVersions(dossiers);
+    }
+
+    /** A right is at rest when it cannot pay any more, and no request waits for a decision. */
+    private void requireAtRest(Owner owner) {
+        Right right = town.right(owner);
+        require(town.hasEnded(town.plan(owner.scheme())) || !right.active(), "StillRunning");
+        require(right.budget().reserved().isZero(), "StillOwed");
+    }
+
+    /** The town needs the family's bank account until the bank has reported on all that was approved. */
+    private void requirePaidOut(CostClaim claim) {
+        Member payee = new Member(claim.owner().scheme(), claim.payment().card());
+        Shop account = town.ask(new ShopOf(payee.scheme(), payee.account()));
+        require(account.earned().compareTo(account.paidOut()) <= 0, "StillOwed");
+        boolean isUnderWay = town.books.payouts.entrySet().stream()
+                .filter(payout -> payout.getKey().payee().equals(payee))
+                .anyMatch(payout -> payout.getValue().settlement() == Settlement.ORDERED);
+        require(!isUnderWay, "StillOwed");
+    }
+
+    private void eraseAllVersions(List<Hash> dossiers) {
+        List<Hash> commitments = dossiers.stream()
                 .flatMap(dossier -> town.dossiers.history(dossier).stream())
                 .map(Sheet::commitment)
                 .toList();
-        for (int from = 0; from < all.size(); from += AttachmentRecords.MAX_BATCH) {
-            town.call(new AttachmentRecords.Erase(
-                    all.subList(from, Math.min(from + AttachmentRecords.MAX_BATCH, all.size()))));
+        for (int from = 0; from < commitments.size(); from += AttachmentRecords.MAX_BATCH) {
+            int to = Math.min(from + AttachmentRecords.MAX_BATCH, commitments.size());
+            town.call(new AttachmentRecords.Erase(commitments.subList(from, to)));
         }
     }
 
-    /** The last 50. */
+    /** The latest orders to erase, the newest first. */
     @Endpoint(Caller.OFFICER)
     List<AttachmentRecords.ErasureReceipt> erasures() {
         return town.books.erasures.stream()
-                .limit(50)
+                .limit(MAX_LISTED)
                 .flatMap(order -> town.ask(new AttachmentRecords.ReceiptOf(order)).stream())
                 .toList();
     }
 
+    /** The proof file of an erasure, which can be checked without the town. */
     @Endpoint(Caller.OFFICER)
     byte[] receipt(long order) {
         return town.ledger

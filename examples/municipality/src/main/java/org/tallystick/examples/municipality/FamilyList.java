@@ -35,6 +35,11 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 final class FamilyList {
     private static final int MAX_LINES = 30_000;
     private static final int MAX_CHILDREN = 20;
+    private static final int MIN_YEAR_OF_BIRTH = 1900;
+
+    /** The digits of a BSN, multiplied by these, add up to a multiple of 11. */
+    private static final List<Integer> BSN_WEIGHTS = List.of(9, 8, 7, 6, 5, 4, 3, 2, -1);
+
     private static final Charset WINDOWS = Charset.forName("windows-1252");
     private static final DateTimeFormatter DATES = DateTimeFormatter.ofPattern(
                     "[uuuu-MM-dd][d-M-uuuu][d/M/uuuu][d.M.uuuu]", Locale.ROOT)
@@ -72,10 +77,10 @@ final class FamilyList {
 
     FamilyList(byte[] file, LocalDate today) {
         String text = decode(file).replaceFirst("^\uFEFF?(sep=.\\R)?", "");
-        String head = text.lines().findFirst().orElse("");
+
         CSVFormat format = CSVFormat.EXCEL
                 .builder()
-                .setDelimiter(head.contains(";") ? ';' : head.contains("\t") ? '\t' : ',')
+                .setDelimiter(delimiterOf(text))
                 .setLenientEof(false)
                 .get();
         try (CSVParser parser = CSVParser.parse(text, format)) {
@@ -92,17 +97,29 @@ final class FamilyList {
         }
         require(!columns.isEmpty(), "BadList");
         families.keySet().removeAll(contradictory);
-        families.values().stream()
-                .filter(family -> family.childCount().matches("\\d{1,2}")
-                        && Integer.parseInt(family.childCount())
-                                > family.family().children().size())
-                .forEach(family -> remarks.add(new Remark(
-                        family.line(), "FewerChildren", family.family().name())));
+        families.values().forEach(this::noteMissingChildren);
+    }
+
+    private static char delimiterOf(String text) {
+        String headings = text.lines().findFirst().orElse("");
+        if (headings.contains(";")) {
+            return ';';
+        }
+        return headings.contains("\t") ? '\t' : ',';
+    }
+
+    private void noteMissingChildren(Listed listed) {
+        Family family = listed.family();
+        boolean statesCount = listed.childCount().matches("\\d{1,2}");
+        if (statesCount
+                && Integer.parseInt(listed.childCount()) > family.children().size()) {
+            remarks.add(new Remark(listed.line(), "FewerChildren", family.name()));
+        }
     }
 
     /** UTF-16 by its mark; else each line as UTF-8 or Windows-1252, since lists get pasted together. */
     private static String decode(byte[] file) {
-        if (file.length > 1 && (file[0] & 0xfe) == 0xfe && (file[1] & 0xfe) == 0xfe) {
+        if (hasUtf16Mark(file)) {
             return new String(file, StandardCharsets.UTF_16);
         }
         return new String(file, StandardCharsets.ISO_8859_1)
@@ -112,6 +129,12 @@ final class FamilyList {
                 .collect(Collectors.joining("\n"));
     }
 
+    /** The byte order mark is FE FF or FF FE. Neither byte occurs in UTF-8. */
+    private static boolean hasUtf16Mark(byte[] file) {
+        return file.length > 1 && Byte.toUnsignedInt(file[0]) >= 0xfe && Byte.toUnsignedInt(file[1]) >= 0xfe;
+    }
+
+    /** Empty if the bytes are not valid UTF-8. */
     private static Optional<String> utf8(byte[] bytes) {
         return Optional.of(new String(bytes, StandardCharsets.UTF_8))
                 .filter(text -> Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes));
@@ -187,22 +210,23 @@ final class FamilyList {
                 PrintedCodes.random());
     }
 
+    private static boolean passesElevenTest(String bsn) {
+        int sum = 0;
+        for (int i = 0; i < BSN_WEIGHTS.size(); i++) {
+            sum += BSN_WEIGHTS.get(i) * Character.digit(bsn.charAt(i), 10);
+        }
+        return sum % 11 == 0;
+    }
+
     private Child child(CSVRecord line, LocalDate today) {
         require(cell(line, Heading.CHILD).matches(".{1,70}"), "NoChild");
         String bsn = cell(line, Heading.BSN)
                 .replaceAll("[ .]", "")
                 .replaceFirst("^\\d{8}$", "0$0"); // spreadsheets drop the zero
-        require(
-                bsn.matches("(?!00)\\d{9}")
-                        && IntStream.range(0, 9)
-                                                .map(i -> (bsn.charAt(i) - '0') * (i == 8 ? -1 : 9 - i))
-                                                .sum()
-                                        % 11
-                                == 0,
-                "BadBsn");
+        require(bsn.matches("(?!00)\\d{9}") && passesElevenTest(bsn), "BadBsn");
         try {
             LocalDate born = LocalDate.parse(cell(line, Heading.BORN), DATES);
-            require(born.getYear() >= 1900 && !born.isAfter(today), "BadDate");
+            require(born.getYear() >= MIN_YEAR_OF_BIRTH && !born.isAfter(today), "BadDate");
             return new Child(bsn, cell(line, Heading.CHILD), born.toString(), PrintedCodes.random());
         } catch (DateTimeParseException e) {
             throw new OperationRejectedException("BadDate");

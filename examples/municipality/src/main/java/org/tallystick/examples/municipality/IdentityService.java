@@ -15,8 +15,10 @@ public interface IdentityService {
 
     /** MADE UP, for trials only: one fixed ticket gives the role to all who know it. */
     static IdentityService madeUp(String ticket, String role) {
-        return shown -> Optional.of(role)
-                .filter(any -> MessageDigest.isEqual(
-                        Bytes.utf8(shown).toArray(), Bytes.utf8(ticket).toArray()));
+        return shown -> {
+            boolean isRight = MessageDigest.isEqual(
+                    Bytes.utf8(shown).toArray(), Bytes.utf8(ticket).toArray());
+            return isRight ? Optional.of(role) : Optional.empty();
+        };
     }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.temporal.IsoFields;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,9 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,16 +36,31 @@ import org.tallystick.examples.municipality.Casework.FileDossier;
 import org.tallystick.examples.municipality.Casework.Offer;
 import org.tallystick.examples.municipality.Dossiers.Sheet;
 import org.tallystick.examples.municipality.Endpoint.Caller;
+import org.tallystick.examples.municipality.FamilyList.Listed;
 import org.tallystick.examples.municipality.FamilyList.Remark;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /** Compares a list with the dossiers and the ledger, and does what is missing. So repeating or resuming a list is the same as uploading it. */
 final class ListImport {
     private static final Logger LOG = LoggerFactory.getLogger(ListImport.class);
+    private static final int MAX_SHOWN_REMARKS = 500;
+    private static final int CALLS_PER_STEP = 50;
+
+    /** The age from which a child gets the second amount of an offer. */
     private static final int OLDER_FROM = 12;
+
+    /** The part of the progress bar that filing the dossiers takes. Issuing the rights takes the rest. */
+    private static final int FILING_PERCENT = 80;
+
+    /** An unchanged dossier of this age is filed again, which renews its term of retention. */
+    private static final Duration REFILE_AFTER = Duration.ofDays(365);
+
+    /** The kinds of remark that are dropped first when there are too many to show. */
+    private static final Set<String> MINOR_REMARKS = Set.of("OutsideIncome", "OutsideAge", "Updated", "DoubleLine");
 
     /** What a list would do; at most 500 remarks are shown. */
     record Forecast(
@@ -71,15 +87,21 @@ final class ListImport {
 
     /** A child counts from its lowest age to the end of the quarter in which it outgrows the highest. */
     static long unitsFor(Offer offer, LocalDate born, int income, LocalDate day) {
-        LocalDate quarter = day.with(IsoFields.DAY_OF_QUARTER, 1);
-        if (born.plusYears(offer.minAge()).isAfter(day)
-                || born.plusYears(offer.maxAge() + 1L).isBefore(quarter)
-                || income > offer.maxIncome()) {
+        LocalDate startOfQuarter = day.with(IsoFields.DAY_OF_QUARTER, 1);
+        boolean isTooYoung = born.plusYears(offer.minAge()).isAfter(day);
+        boolean isTooOld = born.plusYears(offer.maxAge() + 1L).isBefore(startOfQuarter);
+        if (isTooYoung || isTooOld || income > offer.maxIncome()) {
             return 0;
         }
-        long whole = (born.plusYears(OLDER_FROM).isAfter(day) ? offer.amount() : offer.olderAmount()).units();
-        long above = income - (long) offer.fullIncome();
-        return above <= 0 ? whole : whole - whole * above / (2L * (offer.maxIncome() - offer.fullIncome()));
+        boolean isOlder = !born.plusYears(OLDER_FROM).isAfter(day);
+        long whole = (isOlder ? offer.olderAmount() : offer.amount()).units();
+        if (income <= offer.fullIncome()) {
+            return whole;
+        }
+        // Between the two limits of income, the amount falls evenly to half.
+        long excess = income - (long) offer.fullIncome();
+        long range = offer.maxIncome() - (long) offer.fullIncome();
+        return whole - whole * excess / (2 * range);
     }
 
     @Endpoint(Caller.OFFICER)
@@ -92,6 +114,7 @@ final class ListImport {
         return progress;
     }
 
+    /** Starts an import in the background; {@link #importProgress} tells how it goes. */
     @Endpoint(Caller.OFFICER)
     synchronized void importList(Scheme scheme, byte[] file) {
         require(!progress.running(), "ImportRunning");
@@ -102,12 +125,9 @@ final class ListImport {
                 progress = new ImportProgress(false, 100, "");
             } catch (RuntimeException e) {
                 LOG.warn("an import ended early", e);
-                progress = new ImportProgress(
-                        false,
-                        0,
-                        TownApplication.forClient(e) instanceof OperationRejectedException named
-                                ? named.getMessage()
-                                : "Interrupted");
+                RuntimeException fault = TownApplication.forClient(e);
+                String problem = fault instanceof OperationRejectedException ? fault.getMessage() : "Interrupted";
+                progress = new ImportProgress(false, 0, problem);
             }
         });
     }
@@ -119,19 +139,17 @@ final class ListImport {
         require(work.forecast().fitsBudget(), "SoldOut");
         Collections.shuffle(work.dossiers, new SecureRandom());
         Collections.shuffle(work.issues, new SecureRandom());
-        inSteps(
-                work.dossiers.stream()
-                        .map(dossier -> new FileDossier(dossier, token))
-                        .toList(),
-                0,
-                80);
-        inSteps(work.issues, 80, 100);
+        List<FileDossier> filings = work.dossiers.stream()
+                .map(dossier -> new FileDossier(dossier, token))
+                .toList();
+        inSteps(filings, 0, FILING_PERCENT);
+        inSteps(work.issues, FILING_PERCENT, 100);
     }
 
     private void inSteps(List<? extends Call<?>> calls, int fromPercent, int toPercent) {
-        for (int done = 0; done < calls.size(); done += 50) {
+        for (int done = 0; done < calls.size(); done += CALLS_PER_STEP) {
             progress = new ImportProgress(true, fromPercent + (toPercent - fromPercent) * done / calls.size(), "");
-            List<? extends Call<?>> step = calls.subList(done, Math.min(done + 50, calls.size()));
+            List<? extends Call<?>> step = calls.subList(done, Math.min(done + CALLS_PER_STEP, calls.size()));
             // Deposited first, the dossiers of a step share a block instead of making one each.
             step.stream()
                     .flatMap(call -> call instanceof FileDossier filing ? Stream.of(filing.dossier()) : Stream.empty())
@@ -142,6 +160,7 @@ final class ListImport {
         }
     }
 
+    /** The difference between a list and what the town has: the dossiers to file, and the rights to issue. */
     private final class Comparison {
         final List<Attachment<Dossier>> dossiers = new ArrayList<>();
         final List<Issue> issues = new ArrayList<>();
@@ -158,95 +177,127 @@ final class ListImport {
             this.plan = town.plan(scheme);
             require(!town.hasEnded(plan), "Ended");
             this.list = new FamilyList(file, TownService.day(town.now()));
-            town.dossiers.all(Family.class).forEach(sheet -> {
-                known.put(sheet.matter().number(), sheet);
-                sheet.matter()
-                        .children()
-                        .forEach(child ->
-                                familyOfChild.put(child.bsn(), sheet.matter().number()));
-            });
-            list.families
-                    .values()
-                    .forEach(listed -> compare(
-                            listed.family(), (kind, name) -> list.remarks.add(new Remark(listed.line(), kind, name))));
+            town.dossiers.all(Family.class).forEach(this::addKnown);
+            list.families.values().forEach(this::compare);
         }
 
-        private void compare(Family listed, BiConsumer<String, String> remark) {
-            Sheet<Family> old = known.get(listed.number());
-            Map<String, Child> children = new LinkedHashMap<>();
-            for (Child child : old == null ? List.<Child>of() : old.matter().children()) {
-                children.put(child.bsn(), child);
-                if (listed.children().stream()
-                        .noneMatch(listedChild -> listedChild.bsn().equals(child.bsn()))) {
-                    remark.accept("MissingChild", child.name());
-                }
+        private void addKnown(Sheet<Family> sheet) {
+            Family family = sheet.matter();
+            known.put(family.number(), sheet);
+            family.children().forEach(child -> familyOfChild.put(child.bsn(), family.number()));
+        }
+
+        private void compare(Listed listed) {
+            Sheet<Family> old = known.get(listed.family().number());
+            if (old == null) {
+                compareNew(listed);
+            } else {
+                compareKnown(listed, old);
             }
-            int before = issues.size();
-            for (Child listedChild : listed.children()) {
-                Child child = new Child(
-                        listedChild.bsn(),
-                        listedChild.name(),
-                        listedChild.born(),
-                        children.getOrDefault(listedChild.bsn(), listedChild).salt());
-                if (!familyOfChild
-                        .getOrDefault(listedChild.bsn(), listed.number())
-                        .equals(listed.number())) {
-                    remark.accept("OtherFamily", listedChild.name());
-                } else if (!children.containsKey(listedChild.bsn())
-                        && children.values().stream()
-                                .anyMatch(other -> other.born().equals(listedChild.born())
-                                        && other.name().equalsIgnoreCase(listedChild.name()))) {
-                    remark.accept("OtherBsn", listedChild.name());
-                } else {
-                    children.put(child.bsn(), child);
-                    if (!grant(child, listed.income())) {
-                        boolean ofAge = unitsFor(town.offer(scheme), LocalDate.parse(child.born()), 0, firstDay()) > 0;
-                        remark.accept(ofAge ? "OutsideIncome" : "OutsideAge", listedChild.name());
-                    }
-                }
-            }
-            Family base = old == null ? listed : old.matter();
-            boolean replaced = !base.iban().equals(listed.iban())
-                    && town.dossiers.history(old.id()).stream()
-                            .anyMatch(version ->
-                                    ((Family) version.matter()).iban().equals(listed.iban()));
-            if (replaced && !listed.iban().isEmpty()) {
-                remark.accept("OldIban", listed.name());
-            }
-            Family next = new Family(
-                    listed.number(),
-                    listed.name(),
-                    listed.address(),
-                    replaced || listed.iban().isEmpty() ? base.iban() : listed.iban(),
-                    listed.income(),
-                    List.copyOf(children.values()),
-                    base.salt());
-            if (old == null && issues.size() > before) {
+        }
+
+        /** A family gets a dossier only if one of its children gets a right. */
+        private void compareNew(Listed listed) {
+            Family family = listed.family();
+            int issuesBefore = issues.size();
+            List<Child> children = mergeAndGrant(listed, List.of());
+            if (issues.size() > issuesBefore) {
                 newFamilies++;
-                dossiers.add(Dossiers.attachment(PrintedCodes.random(), next, Bytes.EMPTY));
-            } else if (old != null
-                    && (!next.equals(base)
-                            || old.at().plus(Duration.ofDays(365)).isBefore(town.now()))) {
-                // Filing it again also renews its term of retention.
-                dossiers.add(Dossiers.attachment(old.id(), next, Bytes.EMPTY).replacing(old.commitment()));
-                if (!next.equals(base)) {
-                    remark.accept(next.iban().equals(base.iban()) ? "Updated" : "NewIban", next.name());
-                }
+                Family first = completed(family, family.iban(), children, family.salt());
+                dossiers.add(Dossiers.attachment(PrintedCodes.random(), first, Bytes.EMPTY));
             }
         }
 
-        /** Whether the child has or gets the right. No key belongs to its first card. */
-        private boolean grant(Child child, int income) {
+        private void compareKnown(Listed listed, Sheet<Family> old) {
+            Family before = old.matter();
+            List<Child> children = mergeAndGrant(listed, before.children());
+            Family after = completed(listed.family(), chooseIban(listed, old), children, before.salt());
+            boolean hasChanged = !after.equals(before);
+            if (hasChanged || old.at().plus(REFILE_AFTER).isBefore(town.now())) {
+                dossiers.add(Dossiers.attachment(old.id(), after, Bytes.EMPTY).replacing(old.commitment()));
+            }
+            if (hasChanged) {
+                remark(listed, after.iban().equals(before.iban()) ? "Updated" : "NewIban", after.name());
+            }
+        }
+
+        private static Family completed(Family listed, String iban, List<Child> children, Hash salt) {
+            return new Family(listed.number(), listed.name(), listed.address(), iban, listed.income(), children, salt);
+        }
+
+        /** An old list must not bring back an account that has been replaced since. */
+        private String chooseIban(Listed listed, Sheet<Family> old) {
+            String present = old.matter().iban();
+            String proposed = listed.family().iban();
+            if (proposed.isEmpty() || proposed.equals(present)) {
+                return present;
+            }
+            boolean wasReplaced = town.dossiers.history(old.id()).stream()
+                    .map(version -> (Family) version.matter())
+                    .anyMatch(earlier -> earlier.iban().equals(proposed));
+            if (wasReplaced) {
+                remark(listed, "OldIban", listed.family().name());
+                return present;
+            }
+            return proposed;
+        }
+
+        /** Grants the listed children their rights, and returns them together with the known ones. No child is dropped. */
+        private List<Child> mergeAndGrant(Listed listed, List<Child> knownChildren) {
+            Family family = listed.family();
+            Map<String, Child> byBsn = new LinkedHashMap<>();
+            for (Child child : knownChildren) {
+                byBsn.put(child.bsn(), child);
+                if (family.children().stream().map(Child::bsn).noneMatch(child.bsn()::equals)) {
+                    remark(listed, "MissingChild", child.name());
+                }
+            }
+            for (Child entry : family.children()) {
+                String itsFamily = familyOfChild.getOrDefault(entry.bsn(), family.number());
+                if (!itsFamily.equals(family.number())) {
+                    remark(listed, "OtherFamily", entry.name());
+                } else if (!byBsn.containsKey(entry.bsn()) && hasSameNameAndBirthday(entry, byBsn.values())) {
+                    remark(listed, "OtherBsn", entry.name());
+                } else {
+                    Hash salt = byBsn.getOrDefault(entry.bsn(), entry).salt(); // a known child keeps its pseudonyms
+                    Child child = new Child(entry.bsn(), entry.name(), entry.born(), salt);
+                    byBsn.put(child.bsn(), child);
+                    grant(listed, child);
+                }
+            }
+            return List.copyOf(byBsn.values());
+        }
+
+        private static boolean hasSameNameAndBirthday(Child child, Collection<Child> others) {
+            return others.stream()
+                    .anyMatch(other ->
+                            other.born().equals(child.born()) && other.name().equalsIgnoreCase(child.name()));
+        }
+
+        private void remark(Listed listed, String kind, String name) {
+            list.remarks.add(new Remark(listed.line(), kind, name));
+        }
+
+        /** Plans the child's right unless it has one, or remarks why it gets none. */
+        private void grant(Listed listed, Child child) {
             Owner owner = child.in(scheme);
             if (town.books.grants.containsKey(owner)) {
                 alreadyIssued++;
-                return true;
+                return;
             }
-
-            long units = unitsFor(town.offer(scheme), LocalDate.parse(child.born()), income, firstDay());
-            return units > 0 && issues.add(new Issue(owner, new AccountId(owner.person()), Amount.of(units)));
+            Offer offer = town.offer(scheme);
+            LocalDate born = LocalDate.parse(child.born());
+            long units = unitsFor(offer, born, listed.family().income(), firstDay());
+            if (units > 0) {
+                AccountId cardWithoutKey = new AccountId(owner.person());
+                issues.add(new Issue(owner, cardWithoutKey, Amount.of(units)));
+            } else {
+                boolean qualifiesWithoutIncome = unitsFor(offer, born, 0, firstDay()) > 0;
+                remark(listed, qualifiesWithoutIncome ? "OutsideIncome" : "OutsideAge", child.name());
+            }
         }
 
+        /** The day on which ages count: today, or the first day of a scheme that has not begun. */
         private LocalDate firstDay() {
             return TownService.day(
                     Collections.max(List.of(town.now(), plan.terms().from())));
@@ -255,23 +306,27 @@ final class ListImport {
         Forecast forecast() {
             long units =
                     issues.stream().mapToLong(issue -> issue.amount().units()).sum();
-            Comparator<Remark> order =
-                    Comparator.comparing((Remark one) -> List.of("OutsideIncome", "OutsideAge", "Updated", "DoubleLine")
-                            .contains(one.kind()));
+            long cents = units * plan.terms().cents();
+            boolean fitsBudget = units + plan.budget().granted().units()
+                    <= plan.terms().total().units();
             return new Forecast(
                     list.families.size(),
                     newFamilies,
                     issues.size(),
                     alreadyIssued,
-                    units * plan.terms().cents(),
-                    units + plan.budget().granted().units()
-                            <= plan.terms().total().units(),
+                    cents,
+                    fitsBudget,
                     list.remarks.size(),
-                    list.remarks.stream()
-                            .sorted(order.thenComparing(Remark::line))
-                            .limit(500)
-                            .sorted(Comparator.comparing(Remark::line))
-                            .toList());
+                    shownRemarks());
+        }
+
+        private List<Remark> shownRemarks() {
+            Comparator<Remark> minorLast = Comparator.comparing(remark -> MINOR_REMARKS.contains(remark.kind()));
+            return list.remarks.stream()
+                    .sorted(minorLast.thenComparing(Remark::line))
+                    .limit(MAX_SHOWN_REMARKS)
+                    .sorted(Comparator.comparing(Remark::line))
+                    .toList();
         }
     }
 }

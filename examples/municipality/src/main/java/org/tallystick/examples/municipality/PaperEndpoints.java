@@ -40,6 +40,7 @@ import org.tallystick.examples.municipality.Casework.Child;
 import org.tallystick.examples.municipality.Casework.Credential;
 import org.tallystick.examples.municipality.Casework.SetCredential;
 import org.tallystick.examples.municipality.Endpoint.Caller;
+import org.tallystick.examples.municipality.TownService.Medium;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -53,11 +54,16 @@ import org.tallystick.model.TransactionSignature;
  */
 final class PaperEndpoints {
     private static final int MAX_WRONG_PINS = 3;
+    private static final int MAX_KEYS = 20;
+    private static final int POSSIBLE_PINS = 10_000;
+
+    /** The pixels on each side of a picture from a till's camera. */
     private static final int FRAME = 640;
 
+    /** The public key of a printed code in one scheme, and the most that it may pay. */
     record PrintedKey(Owner owner, PublicKey key, Amount limit) {}
 
-    /** The path of an SVG picture with so many modules on each side. */
+    /** The path of an SVG picture with {@code size} modules on each side. */
     record QrPicture(int size, String path) {}
 
     private final TownService town;
@@ -73,7 +79,7 @@ final class PaperEndpoints {
     void issueCoupons(List<PrintedKey> keys) {
         requirePrintable(keys);
         town.callAll(keys.stream()
-                .map(printed -> new IssueCoupon(printed.owner(), AccountCodec.idOf(printed.key()), printed.limit()))
+                .map(coupon -> new IssueCoupon(coupon.owner(), AccountCodec.idOf(coupon.key()), coupon.limit()))
                 .toList());
     }
 
@@ -81,39 +87,50 @@ final class PaperEndpoints {
     @Endpoint(Caller.OFFICER)
     String issueCard(List<PrintedKey> keys) {
         Child child = requirePrintable(keys);
-        town.callAll(town.blocking(town.rightsOf(List.of(child)), false).stream()
-                .filter(set -> hasTwoKeys(set.card()))
-                .toList());
-        Credential old = town.books.credential(child.pseudonym("pin"));
-        town.call(
-                new SetCredential(child.pseudonym("pin"), old, new Credential(old.edition() + 1, Optional.empty(), 0)));
+        List<SetCard> blockPaper = town.blocking(town.rightsOf(List.of(child)), Medium.PAPER);
+        town.callAll(
+                blockPaper.stream().filter(block -> hasTwoKeys(block.card())).toList()); // coupons stay
+        renewPin(child);
         for (PrintedKey printed : keys) {
-            PrivateKey second = secondKey(printed.key());
             AccountId card = cardOf(printed.key());
             if (!hasTwoKeys(card)) {
-                List<PublicKey> both =
-                        Stream.of(printed.key(), second.publicKey()).sorted().toList();
-                town.call(new MembersContract.AdmitAccount(Casework.TOWN, card));
-                town.ledger
-                        .account(second)
-                        .call(new AccountsContract.ChangeKeys(new AccountsContract.Keys(both, 2, List.of())))
-                        .join()
-                        .resultOrThrow();
-                town.call(new MembersContract.RemoveAccount(Casework.TOWN, card));
+                addPrintedKey(card, printed.key());
             }
             town.call(new SetCard(printed.owner(), card, printed.limit()));
         }
         return pin(child);
     }
 
+    /** The PIN follows from the edition, so the next edition has another PIN and no wrong tries. */
+    private void renewPin(Child child) {
+        Hash id = child.pseudonym("pin");
+        Credential old = town.books.credential(id);
+        town.call(new SetCredential(id, old, new Credential(old.edition() + 1, Optional.empty(), 0)));
+    }
+
+    /** From now on both keys must sign. The account is a member of the network only for this one call. */
+    private void addPrintedKey(AccountId card, PublicKey printed) {
+        PrivateKey second = secondKey(printed);
+        List<PublicKey> both = Stream.of(printed, second.publicKey()).sorted().toList();
+        AccountsContract.Keys keys = new AccountsContract.Keys(both, both.size(), List.of());
+        town.call(new MembersContract.AdmitAccount(Casework.TOWN, card));
+        town.ledger
+                .account(second)
+                .call(new AccountsContract.ChangeKeys(keys))
+                .join()
+                .resultOrThrow();
+        town.call(new MembersContract.RemoveAccount(Casework.TOWN, card));
+    }
+
     /** Blocks the card and all coupons of the child that has this right. */
     @Endpoint(Caller.OFFICER)
     void blockPaper(Owner owner) {
-        town.callAll(town.blocking(town.rightsOf(List.of(childOf(owner))), false));
+        town.callAll(town.blocking(town.rightsOf(List.of(childOf(owner))), Medium.PAPER));
     }
 
+    /** Checks that the keys are for rights of one child that a till can accept, and returns that child. */
     private Child requirePrintable(List<PrintedKey> keys) {
-        require(!keys.isEmpty() && keys.size() <= 20, "TooMany");
+        require(!keys.isEmpty() && keys.size() <= MAX_KEYS, "TooMany");
         Child child = childOf(keys.get(0).owner());
         for (PrintedKey printed : keys) {
             require(
@@ -146,10 +163,12 @@ final class PaperEndpoints {
                 .child();
     }
 
+    /** The key with which the office signs for a card. */
     private PrivateKey secondKey(PublicKey printed) {
         return PrivateKey.fromSeed(town.secret("card " + printed).toArray());
     }
 
+    /** The account of a card. It began with the office's key, so the printed key alone never controlled it. */
     AccountId cardOf(PublicKey printed) {
         return AccountCodec.idOf(secondKey(printed).publicKey());
     }
@@ -157,7 +176,7 @@ final class PaperEndpoints {
     private String pin(Child child) {
         Hash secret = town.secret("pin " + child.salt() + " "
                 + town.books.credential(child.pseudonym("pin")).edition());
-        return String.format(Locale.ROOT, "%04d", Math.floorMod(secret.word(0), 10_000));
+        return String.format(Locale.ROOT, "%04d", Math.floorMod(secret.word(0), POSSIBLE_PINS));
     }
 
     /** The office's signature under a pass for the calling shop. */
@@ -166,19 +185,29 @@ final class PaperEndpoints {
         AccountId card = cardOf(key);
         Owner owner = town.ownerOf(new Member(pass.scheme(), card))
                 .orElseThrow(() -> new OperationRejectedException("UnknownCode"));
-        require(town.cardsOf(owner, false).contains(card), "CardBlocked");
+        require(town.cardsOf(owner, Medium.PAPER).contains(card), "CardBlocked");
         require(!town.hasEnded(town.plan(pass.scheme())), "Ended");
         require(
                 pass.submitter().equals(Optional.of(caller))
                         && town.ask(new ShopOf(pass.scheme(), caller)).admission() == Admission.ADMITTED,
                 "NotAdmitted");
-        Child child = childOf(owner);
+        requirePin(childOf(owner), pin);
+        return town.ledger
+                .state()
+                .codec(Redeem.class)
+                .sign(town.ledger.chainId(), pass, card, secondKey(key))
+                .signatures()
+                .get(0);
+    }
+
+    /** Counts the wrong tries in a row on the ledger. */
+    private void requirePin(Child child, String typed) {
         Hash id = child.pseudonym("pin");
         require(checking.add(id), "Overtaken");
         try {
             Credential old = town.books.credential(id);
             require(old.wrongPins() < MAX_WRONG_PINS, "PinBlocked");
-            int wrong = pin(child).equals(pin) ? 0 : old.wrongPins() + 1;
+            int wrong = pin(child).equals(typed) ? 0 : old.wrongPins() + 1;
             if (wrong != old.wrongPins()) {
                 town.call(new SetCredential(id, old, new Credential(old.edition(), Optional.empty(), wrong)));
             }
@@ -186,12 +215,6 @@ final class PaperEndpoints {
         } finally {
             checking.remove(id);
         }
-        return town.ledger
-                .state()
-                .codec(Redeem.class)
-                .sign(town.ledger.chainId(), pass, card, secondKey(key))
-                .signatures()
-                .get(0);
     }
 
     @Endpoint({Caller.HOLDER, Caller.OFFICER})

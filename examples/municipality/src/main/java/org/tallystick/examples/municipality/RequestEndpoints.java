@@ -43,8 +43,12 @@ import org.tallystick.model.Hash;
 
 /** Requests for school costs, and questions to a person. The program may pay by itself, but only an officer declines. */
 record RequestEndpoints(TownService town) {
-    private static final int MAX_PHOTO = 2 << 20;
-    private static final int MAX_OPEN = 10;
+    private static final int MAX_PHOTO_BYTES = 2 * 1024 * 1024;
+    private static final int MAX_OPEN_QUESTIONS = 10;
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final int MAX_MESSAGE_LENGTH = 1_000;
+    private static final int MAX_IN_INBOX = 50;
+    private static final int RIGHTS_PER_SPOT_CHECK = 10;
     private static final int MAX_CLAIMS_OF_A_RIGHT = 40;
 
     record ClaimView(Hash id, CostClaim claim, String child, Amount amount, Booking booking) {}
@@ -65,34 +69,18 @@ record RequestEndpoints(TownService town) {
         Form form = town.offer(scheme).form();
         require(!form.atTill(), "NoRight");
         require(!family.matter().iban().isEmpty(), "NoIban");
-        require(
-                photo.length == 0
-                        ? form == Form.ON_REQUEST
-                        : photo.length > 2 && photo.length <= MAX_PHOTO && photo[0] == -1 && photo[1] == (byte) 0xd8,
-                "BadPhoto");
+        boolean hasPhoto = photo.length > 0;
+        require(hasPhoto ? isSmallJpeg(photo) : form == Form.ON_REQUEST, "BadPhoto");
+
         PaymentId payment = new PaymentId(pass.signer(), pass.statement().number());
         Hash id = town.secret("claim " + family.matter().salt() + " " + payment.card() + " " + payment.number());
         if (town.dossiers.history(id).isEmpty()) {
-            require(
-                    town.dossiers.claimsOf(family.id()).stream()
-                                    .filter(earlier -> earlier.matter().owner().equals(owner))
-                                    .count()
-                            < MAX_CLAIMS_OF_A_RIGHT,
-                    "TooMany");
-            require(pass.statement().upTo().compareTo(town.right(owner).budget().left()) <= 0, "NotEnoughLeft");
-            Optional<Hash> picture = Optional.of(Sha256.hash(photo)).filter(any -> photo.length > 0);
-            town.dossiers.create(
-                    id,
-                    new CostClaim(
-                            family.id(),
-                            owner,
-                            payment,
-                            expense,
-                            date.toString(),
-                            picture,
-                            advise(owner, expense, date, picture),
-                            Optional.empty()),
-                    Bytes.wrap(photo));
+            requireRoom(family.id(), owner, pass.statement().upTo());
+            Optional<Hash> photoHash = hasPhoto ? Optional.of(Sha256.hash(photo)) : Optional.empty();
+            Advice advice = advise(owner, expense, date, photoHash);
+            CostClaim claim = new CostClaim(
+                    family.id(), owner, payment, expense, date.toString(), photoHash, advice, Optional.empty());
+            town.dossiers.create(id, claim, Bytes.wrap(photo));
         }
         town.callAll(List.of(new ClaimBack(pass)), AlreadyBooked.class);
         if (town.dossiers.get(id, CostClaim.class).matter().advice() == Advice.PAID_AUTOMATICALLY) {
@@ -100,24 +88,48 @@ record RequestEndpoints(TownService town) {
         }
     }
 
-    /** One right in ten is drawn for spot checks, so asking again does not escape one. */
+    /** A JPEG file begins with the marker FF D8. */
+    private static boolean isSmallJpeg(byte[] photo) {
+        return photo.length > 2
+                && photo.length <= MAX_PHOTO_BYTES
+                && photo[0] == (byte) 0xff
+                && photo[1] == (byte) 0xd8;
+    }
+
+    /** Checks that a right can take one more request of an amount. */
+    private void requireRoom(Hash family, Owner owner, Amount amount) {
+        long earlier = town.dossiers.claimsOf(family).stream()
+                .filter(claim -> claim.matter().owner().equals(owner))
+                .count();
+        require(earlier < MAX_CLAIMS_OF_A_RIGHT, "TooMany");
+        require(amount.compareTo(town.right(owner).budget().left()) <= 0, "NotEnoughLeft");
+    }
+
     private Advice advise(Owner owner, Expense expense, LocalDate date, Optional<Hash> photo) {
         if (expense == Expense.OTHER) {
             return Advice.NOT_COVERED;
-        } else if (date.isBefore(
-                        TownService.day(town.plan(owner.scheme()).terms().from()))
-                || date.isAfter(TownService.day(town.now()))) {
+        }
+        LocalDate firstDay = TownService.day(town.plan(owner.scheme()).terms().from());
+        if (date.isBefore(firstDay) || date.isAfter(TownService.day(town.now()))) {
             return Advice.OUTSIDE_YEAR;
-        } else if (photo.isPresent()
-                && claims(earlier -> earlier.photo().equals(photo))
-                        .anyMatch(earlier -> earlier.booking() != Booking.CANCELLED)) {
+        }
+        if (photo.isPresent() && isPhotoInUse(photo)) {
             return Advice.SAME_PHOTO;
-        } else if (town.offer(owner.scheme()).form() == Form.BILLS) {
+        }
+        if (town.offer(owner.scheme()).form() == Form.BILLS) {
             return Advice.MEETS_RULES;
         }
-        return town.secret("spot check " + owner.person()).word(0) % 10 == 0
-                ? Advice.SPOT_CHECK
-                : Advice.PAID_AUTOMATICALLY;
+        return isDrawnForSpotChecks(owner) ? Advice.SPOT_CHECK : Advice.PAID_AUTOMATICALLY;
+    }
+
+    /** The photo of a declined request may be sent again. */
+    private boolean isPhotoInUse(Optional<Hash> photo) {
+        return claims(claim -> claim.photo().equals(photo)).anyMatch(view -> view.booking() != Booking.CANCELLED);
+    }
+
+    /** Rights are drawn instead of requests, so asking again does not escape a check. */
+    private boolean isDrawnForSpotChecks(Owner owner) {
+        return town.secret("spot check " + owner.person()).word(0) % RIGHTS_PER_SPOT_CHECK == 0;
     }
 
     /** The ruling is filed first and stands, so two officers cannot leave words and money in disagreement. */
@@ -125,9 +137,10 @@ record RequestEndpoints(TownService town) {
     void decide(AccountId caller, Hash id, boolean approved, String reason) {
         Sheet<CostClaim> sheet = town.dossiers.get(id, CostClaim.class);
         CostClaim claim = sheet.matter();
-        Ruling ruling = claim.ruling().orElse(new Ruling(caller, approved, TownService.text(reason, 500)));
+        Ruling ruling =
+                claim.ruling().orElse(new Ruling(caller, approved, TownService.text(reason, MAX_REASON_LENGTH)));
         if (claim.ruling().isEmpty()) {
-            require(claims(claim::equals).anyMatch(earlier -> earlier.booking() == Booking.CLAIMED), "Overtaken");
+            require(claims(claim::equals).anyMatch(view -> view.booking() == Booking.CLAIMED), "Overtaken");
             town.dossiers.revise(
                     sheet,
                     new CostClaim(
@@ -146,6 +159,7 @@ record RequestEndpoints(TownService town) {
         require(ruling.approved() == approved, "Overtaken");
     }
 
+    /** The photo of a bill, which is in the first version of the request's dossier. */
     @Endpoint(Caller.OFFICER)
     byte[] photo(Hash id) throws IOException {
         List<Sheet<Matter>> versions = town.dossiers.history(id);
@@ -158,15 +172,16 @@ record RequestEndpoints(TownService town) {
         }
     }
 
+    /** The same text is filed only once while it waits for an answer. */
     @Endpoint({Caller.HOLDER, Caller.SHOP})
     void askQuestion(AccountId caller, String text) {
-        Question question = new Question(dossierOf(caller), TownService.text(text, 1_000), "");
-        List<Question> open = questions(asked ->
-                        asked.from().equals(question.from()) && asked.answer().isEmpty())
+        Question question = new Question(dossierOf(caller), TownService.text(text, MAX_MESSAGE_LENGTH), "");
+        List<Question> open = questions(earlier -> earlier.from().equals(question.from())
+                        && earlier.answer().isEmpty())
                 .map(QuestionView::question)
                 .toList();
         if (!open.contains(question)) {
-            require(open.size() < MAX_OPEN, "TooMany");
+            require(open.size() < MAX_OPEN_QUESTIONS, "TooMany");
             town.dossiers.create(PrintedCodes.random(), question, Bytes.EMPTY);
         }
     }
@@ -175,18 +190,21 @@ record RequestEndpoints(TownService town) {
     void answerQuestion(Hash id, String text) {
         Sheet<Question> sheet = town.dossiers.get(id, Question.class);
         town.dossiers.revise(
-                sheet, new Question(sheet.matter().from(), sheet.matter().text(), TownService.text(text, 1_000)));
+                sheet,
+                new Question(sheet.matter().from(), sheet.matter().text(), TownService.text(text, MAX_MESSAGE_LENGTH)));
     }
 
     /** The 50 oldest of each kind that wait for a person. */
     @Endpoint(Caller.OFFICER)
     Requests inbox() {
         return new Requests(
-                claims(any -> true)
-                        .filter(claim -> claim.booking() == Booking.CLAIMED)
-                        .limit(50)
+                claims(claim -> true)
+                        .filter(view -> view.booking() == Booking.CLAIMED)
+                        .limit(MAX_IN_INBOX)
                         .toList(),
-                questions(question -> question.answer().isEmpty()).limit(50).toList());
+                questions(question -> question.answer().isEmpty())
+                        .limit(MAX_IN_INBOX)
+                        .toList());
     }
 
     @Endpoint({Caller.HOLDER, Caller.SHOP})
@@ -201,45 +219,43 @@ record RequestEndpoints(TownService town) {
                 questions(question -> question.from().equals(id)).toList());
     }
 
+    /** The family of a phone. The dossier of a shop is named after its account. */
     private Hash dossierOf(AccountId caller) {
         return town.books.phones.getOrDefault(caller, caller.hash());
     }
 
+    /** Leaves out a request whose amount the ledger has not set aside. */
     private Stream<ClaimView> claims(Predicate<CostClaim> wanted) {
         return town.dossiers
                 .all(CostClaim.class)
-                .filter(sheet -> wanted.test(sheet.matter())
-                        && town.books.sales.containsKey(sheet.matter().payment()))
-                .map(sheet -> {
-                    Payment payment =
-                            town.books.sales.get(sheet.matter().payment()).payment();
-                    String child = town.dossiers
-                            .relative(sheet.matter().owner())
-                            .map(found -> found.child().name())
-                            .orElse("");
-                    return new ClaimView(
-                            sheet.id(),
-                            sheet.matter(),
-                            child,
-                            payment.purchase().amount(),
-                            payment.booking());
-                });
+                .filter(sheet -> wanted.test(sheet.matter()))
+                .filter(sheet -> town.books.sales.containsKey(sheet.matter().payment()))
+                .map(this::claimView);
+    }
+
+    private ClaimView claimView(Sheet<CostClaim> sheet) {
+        CostClaim claim = sheet.matter();
+        Payment payment = town.books.sales.get(claim.payment()).payment();
+        String child = town.dossiers
+                .relative(claim.owner())
+                .map(relative -> relative.child().name())
+                .orElse("");
+        return new ClaimView(sheet.id(), claim, child, payment.purchase().amount(), payment.booking());
     }
 
     private Stream<QuestionView> questions(Predicate<Question> wanted) {
         return town.dossiers
                 .all(Question.class)
                 .filter(sheet -> wanted.test(sheet.matter()))
-                .map(sheet -> {
-                    Optional<Casework.Payee> from = town.dossiers
-                            .find(sheet.matter().from(), Casework.Payee.class)
-                            .map(Sheet::matter);
-                    return new QuestionView(
-                            sheet.id(),
-                            sheet.at(),
-                            from.map(Casework.Payee::name).orElse(""),
-                            from.orElse(null) instanceof Family,
-                            sheet.matter());
-                });
+                .map(this::questionView);
+    }
+
+    private QuestionView questionView(Sheet<Question> sheet) {
+        Question question = sheet.matter();
+        Optional<Casework.Payee> sender =
+                town.dossiers.find(question.from(), Casework.Payee.class).map(Sheet::matter);
+        String name = sender.map(Casework.Payee::name).orElse("");
+        boolean fromFamily = sender.filter(Family.class::isInstance).isPresent();
+        return new QuestionView(sheet.id(), sheet.at(), name, fromFamily, question);
     }
 }

@@ -37,12 +37,21 @@ import org.tallystick.model.Hash;
 record SchemeEndpoints(TownService town) {
     private static final int MAX_WAITING_SHOPS = 100;
     private static final long MAX_CENTS = 10_000_000_000L;
+    private static final int MAX_YEAR = 2199;
+    private static final int MAX_AGE = 120;
+    private static final int MAX_INCOME_PERCENT = 9_999;
+    private static final int MAX_TITLE_LENGTH = 40;
+    private static final int MAX_SHOP_NAME_LENGTH = 70;
+
+    /** An officer can correct a grant up to this multiple of the highest amount of its offer. */
+    private static final int CORRECTION_FACTOR = 2;
 
     /** {@code due} is in cents, and negative when refunds exceed what is not paid out yet. */
     record Participation(Scheme scheme, Admission admission, long due) {}
 
-    record Outlet(String name, Trade trade) {}
+    record Place(String name, Trade trade) {}
 
+    /** A shop is {@code known} once an officer has admitted it to any scheme. */
     record ShopView(Hash id, Business business, boolean known, List<Participation> schemes) {}
 
     /**
@@ -56,31 +65,9 @@ record SchemeEndpoints(TownService town) {
     @Endpoint(Caller.OFFICER)
     synchronized Scheme createScheme(
             Offer offer, LocalDate first, LocalDate last, long budget, long price, boolean admitKnown) {
-        long cents = offer.form() == Form.USES ? price : 1;
-        long most = Math.max(offer.amount().units(), offer.olderAmount().units());
-        require(
-                !last.isBefore(first) && !last.isBefore(TownService.day(town.now())) && last.getYear() < 2200,
-                "BadPeriod");
-        require(cents > 0 && most > 0 && budget <= MAX_CENTS && most <= budget / cents, "BadBudget");
-        require(
-                0 <= offer.minAge()
-                        && offer.minAge() <= offer.maxAge()
-                        && offer.maxAge() <= 120
-                        && 0 <= offer.fullIncome()
-                        && offer.fullIncome() <= offer.maxIncome()
-                        && offer.maxIncome() <= 9_999,
-                "BadLimits");
-        require(offer.form().atTill() != offer.trades().isEmpty(), "NoTrade");
-        String word =
-                TownService.text(offer.title(), 40).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-        Scheme scheme = new Scheme(Casework.TOWN + "/" + word + "/" + first.getYear());
-        Terms terms = new Terms(
-                first.atStartOfDay(TownService.ZONE).toInstant(),
-                last.plusDays(1).atStartOfDay(TownService.ZONE).toInstant(),
-                Amount.of(budget / cents),
-                Amount.of(2 * most), // room for an officer's correction
-                Amount.of(offer.form() == Form.USES ? 1 : 2),
-                cents);
+        Terms terms = termsOf(offer, first, last, budget, price);
+        requireSoundRules(offer);
+        Scheme scheme = nameOf(offer, first);
         if (!town.books.offers.containsKey(scheme)) {
             town.call(new SetScheme(scheme, terms, State.WAITING));
             town.call(new Describe(scheme, offer));
@@ -90,17 +77,60 @@ record SchemeEndpoints(TownService town) {
                         && terms.equals(town.plan(scheme).terms()),
                 "NameTaken");
         if (town.plan(scheme).state() == State.WAITING) {
-            town.callAll(shops().stream()
-                    .filter(shop -> admitKnown
-                            && shop.known()
-                            && offer.trades().contains(shop.business().trade()))
-                    .filter(shop -> shop.schemes().stream()
-                            .noneMatch(participation -> participation.admission() == Admission.DECLINED))
-                    .map(shop -> admission(scheme, shop.id(), true))
-                    .toList());
+            if (admitKnown) {
+                admitKnownShops(scheme, offer);
+            }
             setState(scheme, State.ACTIVE);
         }
         return scheme;
+    }
+
+    private Terms termsOf(Offer offer, LocalDate first, LocalDate last, long budget, long price) {
+        LocalDate today = TownService.day(town.now());
+        require(!last.isBefore(first) && !last.isBefore(today) && last.getYear() <= MAX_YEAR, "BadPeriod");
+        boolean countsVisits = offer.form() == Form.USES;
+        long centsPerUnit = countsVisits ? price : 1;
+        long highestGrant = Math.max(offer.amount().units(), offer.olderAmount().units());
+        require(centsPerUnit > 0 && highestGrant > 0, "BadBudget");
+        require(budget <= MAX_CENTS && highestGrant <= budget / centsPerUnit, "BadBudget");
+        Amount smallestPayment = Amount.of(countsVisits ? 1 : 2);
+        return new Terms(
+                first.atStartOfDay(TownService.ZONE).toInstant(),
+                last.plusDays(1).atStartOfDay(TownService.ZONE).toInstant(),
+                Amount.of(budget / centsPerUnit),
+                Amount.of(CORRECTION_FACTOR * highestGrant),
+                smallestPayment,
+                centsPerUnit);
+    }
+
+    private static void requireSoundRules(Offer offer) {
+        require(isRange(offer.minAge(), offer.maxAge(), MAX_AGE), "BadLimits");
+        require(isRange(offer.fullIncome(), offer.maxIncome(), MAX_INCOME_PERCENT), "BadLimits");
+        boolean namesTrades = !offer.trades().isEmpty();
+        require(namesTrades == offer.form().atTill(), "NoTrade");
+    }
+
+    private static boolean isRange(int low, int high, int max) {
+        return 0 <= low && low <= high && high <= max;
+    }
+
+    /** Such as {@code municipality/kindpakket/2027}. */
+    private static Scheme nameOf(Offer offer, LocalDate first) {
+        String title = TownService.text(offer.title(), MAX_TITLE_LENGTH);
+        String slug = title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        return new Scheme(Casework.TOWN + "/" + slug + "/" + first.getYear());
+    }
+
+    private void admitKnownShops(Scheme scheme, Offer offer) {
+        town.callAll(shops().stream()
+                .filter(shop -> shop.known() && !isSuspendedAnywhere(shop))
+                .filter(shop -> offer.trades().contains(shop.business().trade()))
+                .map(shop -> admission(scheme, shop.id(), true))
+                .toList());
+    }
+
+    private static boolean isSuspendedAnywhere(ShopView shop) {
+        return shop.schemes().stream().map(Participation::admission).anyMatch(Admission.DECLINED::equals);
     }
 
     @Endpoint(Caller.OFFICER)
@@ -111,14 +141,13 @@ record SchemeEndpoints(TownService town) {
     /** A registration gives no rights. The shop's account can send transactions only after an officer has admitted it. */
     @Endpoint(Caller.ANYONE)
     void register(AccountId caller, String name, String iban, Trade trade) {
-        Business business = new Business(TownService.text(name, 70), SepaFiles.requireIban(iban), trade);
-        require(
-                town.dossiers
-                                .all(Business.class)
-                                .filter(other -> !isKnown(other.id()))
-                                .count()
-                        < MAX_WAITING_SHOPS,
-                "TooMany");
+        Business business =
+                new Business(TownService.text(name, MAX_SHOP_NAME_LENGTH), SepaFiles.requireIban(iban), trade);
+        long waiting = town.dossiers
+                .all(Business.class)
+                .filter(shop -> !isKnown(shop.id()))
+                .count();
+        require(waiting < MAX_WAITING_SHOPS, "TooMany");
         town.dossiers.create(caller.hash(), business, Bytes.EMPTY);
     }
 
@@ -130,6 +159,7 @@ record SchemeEndpoints(TownService town) {
                 town.dossiers.history(shop).stream().map(Sheet::commitment).toList()));
     }
 
+    /** Admits or suspends a shop in one scheme. Its first admission also lets its account send transactions. */
     @Endpoint(Caller.OFFICER)
     void admit(Scheme scheme, Hash shop, boolean admitted) {
         Admit admit = admission(scheme, shop, admitted);
@@ -166,14 +196,14 @@ record SchemeEndpoints(TownService town) {
 
     /** The admitted shops of each running scheme, by its name. */
     @Endpoint(Caller.HOLDER)
-    Map<String, List<Outlet>> places() {
-        Map<String, List<Outlet>> places = new TreeMap<>();
+    Map<String, List<Place>> places() {
+        Map<String, List<Place>> places = new TreeMap<>();
         for (ShopView shop : shops()) {
             for (Participation participation : shop.schemes()) {
                 if (participation.admission() == Admission.ADMITTED
                         && !town.hasEnded(town.plan(participation.scheme()))) {
-                    places.computeIfAbsent(participation.scheme().name(), any -> new ArrayList<>())
-                            .add(new Outlet(
+                    places.computeIfAbsent(participation.scheme().name(), name -> new ArrayList<>())
+                            .add(new Place(
                                     shop.business().name(), shop.business().trade()));
                 }
             }

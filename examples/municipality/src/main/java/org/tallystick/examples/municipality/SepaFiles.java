@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
@@ -27,6 +28,8 @@ import org.xml.sax.helpers.DefaultHandler;
 /** Writes credit transfers (ISO 20022 pain.001.001.09) from the town's account, and reads its statements (camt.053.001.08). */
 record SepaFiles(String name, String iban) {
     private static final String CAMT = "urn:iso:std:iso:20022:tech:xsd:camt.053.001.08";
+    private static final int MAX_TEXT_LENGTH = 70;
+    private static final long UNKNOWN_AMOUNT = -1;
 
     record CreditTransfer(String reference, String name, String iban, long cents, String text) {}
 
@@ -63,11 +66,16 @@ record SepaFiles(String name, String iban) {
                         transfers.stream().map(SepaFiles::element).collect(Collectors.joining()));
     }
 
-    private static String element(CreditTransfer one) {
+    private static String element(CreditTransfer transfer) {
         return """
     <CdtTrfTxInf><PmtId><EndToEndId>%s</EndToEndId></PmtId><Amt><InstdAmt Ccy="EUR">%s</InstdAmt></Amt>
     <Cdtr><Nm>%s</Nm></Cdtr><CdtrAcct><Id><IBAN>%s</IBAN></Id></CdtrAcct><RmtInf><Ustrd>%s</Ustrd></RmtInf></CdtTrfTxInf>
-    """.formatted(one.reference(), euros(one.cents()), latin(one.name()), one.iban(), latin(one.text()));
+    """.formatted(
+                        transfer.reference(),
+                        euros(transfer.cents()),
+                        latin(transfer.name()),
+                        transfer.iban(),
+                        latin(transfer.text()));
     }
 
     private static BigDecimal euros(long cents) {
@@ -81,9 +89,10 @@ record SepaFiles(String name, String iban) {
                 .replace('&', '+')
                 .replace('ı', 'i')
                 .replaceAll("[^A-Za-z0-9/?:().,'+ -]", ".");
-        return plain.substring(0, Math.min(70, plain.length()));
+        return plain.substring(0, Math.min(MAX_TEXT_LENGTH, plain.length()));
     }
 
+    /** The booked transactions in all statements of the town's account that a file has. */
     List<StatementLine> read(byte[] file) {
         List<Element> statements =
                 at(parse(file), "Document/BkToCstmrStmt/Stmt").toList();
@@ -99,30 +108,38 @@ record SepaFiles(String name, String iban) {
                 .toList();
     }
 
+    /** An entry of a statement can be a batch of several transactions. */
     private static Stream<StatementLine> lines(Element entry) {
-        List<Element> details = at(entry, "NtryDtls/TxDtls").toList();
-        return details.stream().map(detail -> {
-            long cents = Stream.of(
-                            at(detail, "Amt"),
-                            at(detail, "AmtDtls/TxAmt/Amt"),
-                            at(entry, "Amt").filter(any -> details.size() == 1))
-                    .flatMap(same -> same)
-                    .findFirst()
-                    .filter(amount -> amount.getAttribute("Ccy").equals("EUR"))
-                    .map(amount -> amount.getTextContent().strip())
-                    .filter(amount -> amount.matches("\\d{1,12}(\\.\\d{1,2}0{0,3})?"))
-                    .map(amount -> new BigDecimal(amount).movePointRight(2).longValueExact())
-                    .orElse(-1L);
-            boolean debit = (text(detail, "CdtDbtInd") + text(entry, "CdtDbtInd")).startsWith("DBIT");
-            boolean marked = at(detail, "RtrInf").findAny().isPresent()
-                    || text(entry, "RvslInd").matches("true|1");
-            return new StatementLine(
-                    text(detail, "Refs/EndToEndId"),
-                    cents,
-                    debit && !marked,
-                    !debit && marked,
-                    text(entry, "BookgDt") + text(entry, "AcctSvcrRef"));
-        });
+        List<Element> transactions = at(entry, "NtryDtls/TxDtls").toList();
+        boolean isBatch = transactions.size() > 1;
+        return transactions.stream().map(transaction -> line(entry, transaction, isBatch));
+    }
+
+    private static StatementLine line(Element entry, Element transaction, boolean isBatch) {
+        Optional<Element> amount = at(transaction, "Amt")
+                .findFirst()
+                .or(() -> at(transaction, "AmtDtls/TxAmt/Amt").findFirst())
+                .or(() -> isBatch ? Optional.empty() : at(entry, "Amt").findFirst());
+        long cents = amount.map(SepaFiles::cents).orElse(UNKNOWN_AMOUNT);
+
+        String ownDirection = text(transaction, "CdtDbtInd");
+        String direction = ownDirection.isEmpty() ? text(entry, "CdtDbtInd") : ownDirection;
+        boolean isDebit = direction.startsWith("DBIT");
+        boolean isUndoing = at(transaction, "RtrInf").findAny().isPresent()
+                || text(entry, "RvslInd").matches("true|1");
+
+        String reference = text(transaction, "Refs/EndToEndId");
+        String booking = text(entry, "BookgDt") + text(entry, "AcctSvcrRef");
+        return new StatementLine(reference, cents, isDebit && !isUndoing, !isDebit && isUndoing, booking);
+    }
+
+    private static long cents(Element amount) {
+        String euros = amount.getTextContent().strip();
+        boolean isWholeCents = euros.matches("\\d{1,12}(\\.\\d{1,2}0{0,3})?");
+        if (!amount.getAttribute("Ccy").equals("EUR") || !isWholeCents) {
+            return UNKNOWN_AMOUNT;
+        }
+        return new BigDecimal(euros).movePointRight(2).longValueExact();
     }
 
     private static Node parse(byte[] file) {
@@ -138,6 +155,7 @@ record SepaFiles(String name, String iban) {
         }
     }
 
+    /** The elements at a path of names, such as {@code Acct/Id/IBAN}. */
     private static Stream<Element> at(Node from, String path) {
         String[] steps = path.split("/", 2);
         return Stream.iterate(from.getFirstChild(), Objects::nonNull, Node::getNextSibling)

@@ -32,6 +32,7 @@ import org.tallystick.contracts.entitlement.EntitlementRecords.ShopOf;
 import org.tallystick.contracts.entitlement.EntitlementRecords.State;
 import org.tallystick.examples.municipality.Casework.Business;
 import org.tallystick.examples.municipality.Endpoint.Caller;
+import org.tallystick.examples.municipality.TownService.Medium;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -39,23 +40,42 @@ import org.tallystick.model.PublicKey;
 
 /** Tells a till what is possible, and carries its question to a phone. The payment itself is the shop's own transaction. */
 final class TillEndpoints {
+    /** How long a phone counts as showing its code after it last asked. */
     private static final Duration OPEN_FOR = Duration.ofMinutes(2);
+
+    /** How long a request stays on the phone after the till last repeated it. */
     private static final Duration ASKED_FOR = Duration.ofSeconds(4);
+
+    private static final int MAX_KEYS = 20;
+    private static final int SALES_PER_PAGE = 50;
+    private static final int POSSIBLE_DIGIT_CODES = 100_000_000;
+    private static final int MAX_CONTRACT_NAME_LENGTH = 63;
+
+    /** All passes of a coupon have this number, so the ledger books only one. */
+    private static final long COUPON_NUMBER = 0;
+
+    /** A till without connection knows a card by this many hexadecimal digits of its account. */
+    private static final int CARD_ID_DIGITS = 20;
+
+    /** Stands for any higher limit in the list of working cards. */
+    private static final long MAX_LISTED_LIMIT = 99_999;
 
     record Presented(Scheme scheme, PublicKey key) {}
 
     /** All that a shop learns: how many units this card can pay, or the reason why none. */
     record Possible(Scheme scheme, AccountId card, long units, String reason) {}
 
+    /** A shop's request to a phone to confirm an amount. */
     record Asked(Member card, AccountId shop, String name, Amount amount) {}
 
+    /** What a phone shows: its eight digits, a request that waits, or the purchase that has been paid. */
     record PhoneScreen(String code, Optional<Asked> asked, Optional<Purchase> paid) {}
 
     record TillLine(AccountId card, String number, Purchase purchase, Instant at, Amount refunded) {}
 
     /** A phone whose paying screen is open. */
     private static final class Showing {
-        final String code = String.format(Locale.ROOT, "%08d", new SecureRandom().nextInt(100_000_000));
+        final String code = String.format(Locale.ROOT, "%08d", new SecureRandom().nextInt(POSSIBLE_DIGIT_CODES));
         List<Member> cards = List.of();
         long number;
         Instant until = Instant.MAX;
@@ -63,6 +83,16 @@ final class TillEndpoints {
         Optional<Asked> asked = Optional.empty();
         Optional<Signed<Pass>> consent = Optional.empty();
         boolean declined;
+
+        /** Whether a till has seen this screen: its digits, or the number in its QR code. */
+        boolean wasSeenAs(String seen) {
+            return code.equals(seen) || Long.toString(number).equals(seen);
+        }
+
+        /** A shop cannot replace the request of another, unless the holder has declined that. */
+        boolean isFreeFor(AccountId shop) {
+            return declined || asked.stream().allMatch(open -> open.shop().equals(shop));
+        }
     }
 
     private final TownService town;
@@ -77,14 +107,13 @@ final class TillEndpoints {
     /** @param withPin whether the keys are those of a card rather than of a phone or coupon */
     @Endpoint(Caller.SHOP)
     List<Possible> scan(AccountId caller, List<Presented> keys, boolean withPin) {
-        require(keys.size() <= 20, "TooMany");
-        return possible(
-                caller,
-                keys.stream()
-                        .map(printed -> new Member(
-                                printed.scheme(),
-                                withPin ? paper.cardOf(printed.key()) : AccountCodec.idOf(printed.key())))
-                        .toList());
+        require(keys.size() <= MAX_KEYS, "TooMany");
+        List<Member> cards = new ArrayList<>();
+        for (Presented presented : keys) {
+            AccountId account = withPin ? paper.cardOf(presented.key()) : AccountCodec.idOf(presented.key());
+            cards.add(new Member(presented.scheme(), account));
+        }
+        return possible(caller, cards);
     }
 
     /** For the eight digits on a phone's screen. */
@@ -92,11 +121,12 @@ final class TillEndpoints {
     List<Possible> scanDigits(AccountId caller, String code) {
         List<Member> cards;
         synchronized (this) {
-            cards = find(shown -> shown.code.equals(code)).cards;
+            cards = find(phone -> phone.code.equals(code)).cards;
         }
         return possible(caller, cards);
     }
 
+    /** A shop does not learn of the schemes in which it takes no part. */
     private List<Possible> possible(AccountId shop, List<Member> cards) {
         List<Possible> found = new ArrayList<>();
         for (Member member : cards) {
@@ -109,11 +139,12 @@ final class TillEndpoints {
             });
         }
         require(!found.isEmpty(), "UnknownCode");
-        found.removeIf(offer -> offer.reason().equals("NotAdmitted"));
+        found.removeIf(possible -> possible.reason().equals("NotAdmitted"));
         require(!found.isEmpty(), "NotAdmitted");
         return found;
     }
 
+    /** The most that a card can pay; rejects the operation with the first reason why that is nothing. */
     private long units(AtTill scan) {
         Admission admission = scan.admission();
         Card card = scan.card();
@@ -141,7 +172,8 @@ final class TillEndpoints {
                 "NoRight");
         List<Member> cards = rights.stream()
                 .distinct()
-                .flatMap(owner -> town.cardsOf(owner, true).stream().map(card -> new Member(owner.scheme(), card)))
+                .flatMap(owner ->
+                        town.cardsOf(owner, Medium.PHONE).stream().map(card -> new Member(owner.scheme(), card)))
                 .toList();
         Optional<Purchase> paid = cards.stream()
                 .flatMap(card -> Stream.ofNullable(town.books.sales.get(new PaymentId(card.account(), number))))
@@ -153,27 +185,22 @@ final class TillEndpoints {
             own.cards = cards;
             own.number = number;
             own.until = town.now().plus(OPEN_FOR);
-            own.asked = own.asked.filter(
-                    any -> town.now().isBefore(own.askedUntil)); // a till that stops asking has given up
-
-            return new PhoneScreen(own.code, own.asked.filter(any -> own.consent.isEmpty() && !own.declined), paid);
+            if (!town.now().isBefore(own.askedUntil)) { // a till that stops asking has given up
+                own.asked = Optional.empty();
+            }
+            boolean isAnswered = own.consent.isPresent() || own.declined;
+            return new PhoneScreen(own.code, isAnswered ? Optional.empty() : own.asked, paid);
         }
     }
 
     /** The till asks this until the holder has answered. {@code seen} are the digits, or the number in the QR code. */
     @Endpoint(Caller.SHOP)
     synchronized Optional<Signed<Pass>> askHolder(AccountId caller, Member card, String seen, Amount amount) {
-        Showing phone = find(shown -> shown.cards.contains(card)
-                && (shown.code.equals(seen) || Long.toString(shown.number).equals(seen)));
-        require(
-                phone.declined
-                        || phone.asked.stream().allMatch(open -> open.shop().equals(caller)),
-                "NotShowing");
-        Optional<Asked> asked = Optional.of(new Asked(
-                card,
-                caller,
-                town.dossiers.get(caller.hash(), Business.class).matter().name(),
-                amount));
+        Showing phone = find(candidate -> candidate.cards.contains(card) && candidate.wasSeenAs(seen));
+        require(phone.isFreeFor(caller), "NotShowing");
+        String shopName =
+                town.dossiers.get(caller.hash(), Business.class).matter().name();
+        Optional<Asked> asked = Optional.of(new Asked(card, caller, shopName, amount));
         phone.askedUntil = town.now().plus(ASKED_FOR);
         if (!phone.asked.equals(asked)) {
             phone.asked = asked;
@@ -191,20 +218,20 @@ final class TillEndpoints {
     synchronized void answerTill(AccountId caller, Asked asked, Optional<Signed<Pass>> pass) {
         Showing own = showing.get(caller);
         require(own != null && own.asked.equals(Optional.of(asked)), "Overtaken");
-        require(
-                pass.stream()
-                        .allMatch(signed -> signed.signatures().size() == 1
-                                && signed.contract().length() < 64
-                                && signed.statement()
-                                        .scheme()
-                                        .equals(asked.card().scheme())),
-                "StatementRejected");
+        require(pass.isEmpty() || isPlausibleAnswer(pass.get(), asked), "StatementRejected");
         own.consent = pass;
         own.declined = pass.isEmpty();
     }
 
+    /** Bounds what is kept in memory. The ledger checks the signature. */
+    private static boolean isPlausibleAnswer(Signed<Pass> pass, Asked asked) {
+        return pass.signatures().size() == 1
+                && pass.contract().length() <= MAX_CONTRACT_NAME_LENGTH
+                && pass.statement().scheme().equals(asked.card().scheme());
+    }
+
     private Showing find(Predicate<Showing> wanted) {
-        showing.values().removeIf(shown -> shown.until.isBefore(town.now()));
+        showing.values().removeIf(phone -> phone.until.isBefore(town.now()));
         return showing.values().stream()
                 .filter(wanted)
                 .findFirst()
@@ -216,18 +243,23 @@ final class TillEndpoints {
     Map<String, Long> workingCards(AccountId caller, Scheme scheme) {
         require(town.ask(new ShopOf(scheme, caller)).admission() == Admission.ADMITTED, "NotAdmitted");
         Map<String, Long> working = new TreeMap<>();
-        boolean runs = town.plan(scheme).state() == State.ACTIVE;
-        town.books.cards.forEach((owner, cards) -> {
-            if (runs && owner.scheme().equals(scheme) && town.books.canPay(owner)) {
-                cards.forEach((card, limit) -> {
-                    if (!limit.isZero()
-                            && !town.books.sales.containsKey(new PaymentId(card, 0))) { // coupons have number 0
-                        working.put(card.toString().substring(0, 20), Math.min(limit.units(), 99_999));
-                    }
-                });
+        if (town.plan(scheme).state() == State.ACTIVE) {
+            town.books.cards.forEach((owner, limits) -> {
+                if (owner.scheme().equals(scheme) && town.books.canPay(owner)) {
+                    addWorkingCards(limits, working);
+                }
+            });
+        }
+        return working;
+    }
+
+    private void addWorkingCards(Map<AccountId, Amount> limits, Map<String, Long> working) {
+        limits.forEach((card, limit) -> {
+            boolean isUsedCoupon = town.books.sales.containsKey(new PaymentId(card, COUPON_NUMBER));
+            if (!limit.isZero() && !isUsedCoupon) {
+                working.put(card.toString().substring(0, CARD_ID_DIGITS), Math.min(limit.units(), MAX_LISTED_LIMIT));
             }
         });
-        return working;
     }
 
     /** 50 sales after the newest {@code skip}. */
@@ -236,7 +268,7 @@ final class TillEndpoints {
         return town.books
                 .salesOf(caller)
                 .skip(skip)
-                .limit(50)
+                .limit(SALES_PER_PAGE)
                 .map(sale -> new TillLine(
                         sale.id().card(),
                         Long.toString(sale.id().number()),

@@ -7,7 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.net.URL;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,13 +49,19 @@ import tools.jackson.databind.JsonNode;
 final class TownApplication implements WebApplication, LedgerService {
     private static final Logger LOG = LoggerFactory.getLogger(TownApplication.class);
 
-    private record Target(Object on, Method method) {}
+    private static final int WORKERS = 64;
+    private static final int MAX_QUEUED_REQUESTS = 64;
+    private static final Duration FIRST_BACKUP_AFTER = Duration.ofHours(1);
+    private static final Duration BACKUP_INTERVAL = Duration.ofDays(1);
+
+    /** An {@link Endpoint}, and the object that has it. */
+    private record Target(Object owner, Method method) {}
 
     private final TownNode node;
     private final PrivateKey key;
     private final Map<String, Target> targets = new ConcurrentHashMap<>();
-    private final ExecutorService workers =
-            new ThreadPoolExecutor(64, 64, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(64));
+    private final ExecutorService workers = new ThreadPoolExecutor(
+            WORKERS, WORKERS, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED_REQUESTS));
     private final ScheduledExecutorService background = Executors.newScheduledThreadPool(2);
     private volatile TownService town;
 
@@ -69,34 +75,38 @@ final class TownApplication implements WebApplication, LedgerService {
         town = new TownService(ledger, key, node.isOperator());
         ledger.chain().subscribe(1, town.books);
         CommonEndpoints common = new CommonEndpoints(town, node);
-        PayoutEndpoints payouts = new PayoutEndpoints(town, new SepaFiles(node.name(), node.iban()));
-        List<Object> parts = new ArrayList<>(List.of(common));
+        addEndpointsOf(common);
         if (node.isOperator()) {
             PaperEndpoints paper = new PaperEndpoints(town);
-            parts.addAll(List.of(
-                    payouts,
-                    paper,
-                    new SchemeEndpoints(town),
-                    new ListImport(town, background),
-                    new FamilyEndpoints(town),
-                    new RequestEndpoints(town),
-                    new TillEndpoints(town, paper)));
+            addEndpointsOf(paper);
+            addEndpointsOf(new PayoutEndpoints(town, new SepaFiles(node.name(), node.iban())));
+            addEndpointsOf(new SchemeEndpoints(town));
+            addEndpointsOf(new ListImport(town, background));
+            addEndpointsOf(new FamilyEndpoints(town));
+            addEndpointsOf(new RequestEndpoints(town));
+            addEndpointsOf(new TillEndpoints(town, paper));
             background.scheduleWithFixedDelay(
-                    () -> {
-                        try {
-                            common.backUp();
-                        } catch (IOException | RuntimeException e) {
-                            LOG.error("the daily backup failed", e);
-                        }
-                    },
-                    1,
-                    24,
-                    TimeUnit.HOURS);
+                    () -> backUp(common),
+                    FIRST_BACKUP_AFTER.toSeconds(),
+                    BACKUP_INTERVAL.toSeconds(),
+                    TimeUnit.SECONDS);
         }
-        for (Object part : parts) {
-            Stream.of(part.getClass().getDeclaredMethods())
-                    .filter(method -> method.isAnnotationPresent(Endpoint.class))
-                    .forEach(method -> targets.put(method.getName(), new Target(part, method)));
+    }
+
+    private void addEndpointsOf(Object owner) {
+        for (Method method : owner.getClass().getDeclaredMethods()) {
+            if (method.isAnnotationPresent(Endpoint.class)) {
+                targets.put(method.getName(), new Target(owner, method));
+            }
+        }
+    }
+
+    /** Only logs a failure, since an exception would cancel all later backups. */
+    private static void backUp(CommonEndpoints common) {
+        try {
+            common.backUp();
+        } catch (IOException | RuntimeException e) {
+            LOG.error("the daily backup failed", e);
         }
     }
 
@@ -111,7 +121,7 @@ final class TownApplication implements WebApplication, LedgerService {
         try {
             return CompletableFuture.supplyAsync(() -> answer(targets.get(operation), caller, json), workers);
         } catch (RejectedExecutionException e) {
-            throw new LedgerBusyException("128 requests are under way");
+            throw new LedgerBusyException((WORKERS + MAX_QUEUED_REQUESTS) + " requests are under way");
         }
     }
 
@@ -123,14 +133,14 @@ final class TownApplication implements WebApplication, LedgerService {
             town.catchUp();
             Caller role = Stream.of(
                             target.method().getAnnotation(Endpoint.class).value())
-                    .filter(one -> is(caller, one))
+                    .filter(allowed -> is(caller, allowed))
                     .findFirst()
                     .orElseThrow(() -> new OperationRejectedException("NotSignedIn"));
             if (role == Caller.OFFICER) {
                 LOG.info("officer {}: {}", caller, target.method().getName());
             }
             return Bytes.wrap(TownJson.MAPPER.writeValueAsBytes(
-                    target.method().invoke(target.on(), arguments(target.method(), caller, json))));
+                    target.method().invoke(target.owner(), arguments(target.method(), caller, json))));
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw forClient(e);
         }
@@ -152,17 +162,7 @@ final class TownApplication implements WebApplication, LedgerService {
         try {
             JsonNode given = TownJson.MAPPER.readTree(json.toArray());
             return Stream.of(method.getParameters())
-                    .map(parameter -> {
-                        String name = parameter.getName();
-                        if (name.equals("caller")) {
-                            return caller;
-                        } else if (!given.hasNonNull(name) && parameter.getType() == Optional.class) {
-                            return Optional.empty();
-                        }
-                        Object value = TownJson.MAPPER.treeToValue(
-                                given.required(name), TownJson.MAPPER.constructType(parameter.getParameterizedType()));
-                        return value instanceof List<?> list ? List.copyOf(list) : Objects.requireNonNull(value);
-                    })
+                    .map(parameter -> argument(parameter, caller, given))
                     .toArray();
         } catch (RuntimeException e) { // its message could quote personal data
             throw new IllegalArgumentException(method.getName() + " needs valid values for "
@@ -171,6 +171,20 @@ final class TownApplication implements WebApplication, LedgerService {
                             .filter(name -> !name.equals("caller"))
                             .toList());
         }
+    }
+
+    /** Only an {@code Optional} may be missing, and no list may hold a null. */
+    private static Object argument(Parameter parameter, AccountId caller, JsonNode given) {
+        String name = parameter.getName();
+        if (name.equals("caller")) {
+            return caller;
+        }
+        if (!given.hasNonNull(name) && parameter.getType() == Optional.class) {
+            return Optional.empty();
+        }
+        Object value = TownJson.MAPPER.treeToValue(
+                given.required(name), TownJson.MAPPER.constructType(parameter.getParameterizedType()));
+        return value instanceof List<?> list ? List.copyOf(list) : Objects.requireNonNull(value);
     }
 
     private boolean is(AccountId caller, Caller role) {

@@ -44,6 +44,19 @@ import org.tallystick.model.Hash;
 final class TownService {
     static final ZoneId ZONE = ZoneId.of("Europe/Amsterdam");
 
+    private static final int MAX_CALLS_IN_FLIGHT = 100;
+
+    /** Where the key of a card is. The ledger tells them apart only by the limit: a phone has none. */
+    enum Medium {
+        PHONE,
+        /** A printed card or coupon. */
+        PAPER;
+
+        static Medium of(Amount limit) {
+            return limit.equals(AccessContract.ANY_AMOUNT) ? PHONE : PAPER;
+        }
+    }
+
     final Ledger ledger;
     final PrivateKey key;
     final AccountClient office;
@@ -58,6 +71,7 @@ final class TownService {
         this.books = new Books(ledger, operator ? dossiers::note : event -> {});
     }
 
+    /** Rejects the operation unless a condition holds. The pages need words for the reason, in {@code texts/reasons-*.js}. */
     static void require(boolean holds, String reason) {
         if (!holds) {
             throw new OperationRejectedException(reason);
@@ -71,6 +85,7 @@ final class TownService {
         return text;
     }
 
+    /** Replaces each run of control characters and spaces by one space. */
     static String clean(String typed) {
         return typed.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
     }
@@ -86,25 +101,28 @@ final class TownService {
         return result;
     }
 
-    /** Makes calls, 100 at a time. A call that reverts with one of the {@code harmless} reasons counts as done. */
+    /** Makes calls in batches. A call that reverts with one of the {@code harmless} reasons counts as done. */
     void callAll(List<? extends Call<?>> calls, Class<?>... harmless) {
-        for (int from = 0; from < calls.size(); from += 100) {
+        for (int from = 0; from < calls.size(); from += MAX_CALLS_IN_FLIGHT) {
+            int to = Math.min(from + MAX_CALLS_IN_FLIGHT, calls.size());
             List<CompletableFuture<? extends CallResult<?>>> results = new ArrayList<>();
-            calls.subList(from, Math.min(from + 100, calls.size())).forEach(call -> results.add(office.call(call)));
-            for (CompletableFuture<? extends CallResult<?>> result : results) {
-                try {
-                    result.join().resultOrThrow();
-                } catch (RevertedException e) {
-                    if (Stream.of(harmless)
-                            .noneMatch(reason -> reason.getSimpleName().equals(e.code()))) {
-                        throw e;
-                    }
-                }
-            }
+            calls.subList(from, to).forEach(call -> results.add(office.call(call)));
+            results.forEach(result -> requireDone(result.join(), harmless));
         }
         catchUp();
     }
 
+    private static void requireDone(CallResult<?> result, Class<?>... harmless) {
+        try {
+            result.resultOrThrow();
+        } catch (RevertedException e) {
+            if (Stream.of(harmless).noneMatch(reason -> reason.getSimpleName().equals(e.code()))) {
+                throw e;
+            }
+        }
+    }
+
+    /** Returns once the indexes show every block that the node has now. */
     void catchUp() {
         books.await(ledger.head().height());
         dossiers.catchUp();
@@ -139,6 +157,7 @@ final class TownService {
         return ask(new CardOf(card)).map(found -> new Owner(card.scheme(), found.person()));
     }
 
+    /** The rights that some children have been granted, in all schemes. */
     List<Owner> rightsOf(List<Child> children) {
         return children.stream()
                 .flatMap(child -> books.offers.keySet().stream().map(child::in))
@@ -146,19 +165,18 @@ final class TownService {
                 .toList();
     }
 
-    /** The working cards of a right: its phone, which has no limit, or else its paper. */
-    List<AccountId> cardsOf(Owner owner, boolean phone) {
+    /** The cards of a right on one medium that are not blocked. */
+    List<AccountId> cardsOf(Owner owner, Medium medium) {
         return books.cards.getOrDefault(owner, Map.of()).entrySet().stream()
-                .filter(card ->
-                        !card.getValue().isZero() && phone == card.getValue().equals(AccessContract.ANY_AMOUNT))
+                .filter(card -> !card.getValue().isZero() && Medium.of(card.getValue()) == medium)
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** The calls that block the phones, or else the paper, of some rights. */
-    List<SetCard> blocking(List<Owner> rights, boolean phone) {
+    /** The calls that block the cards of some rights on one medium. */
+    List<SetCard> blocking(List<Owner> rights, Medium medium) {
         return rights.stream()
-                .flatMap(owner -> cardsOf(owner, phone).stream().map(card -> new SetCard(owner, card, Amount.ZERO)))
+                .flatMap(owner -> cardsOf(owner, medium).stream().map(card -> new SetCard(owner, card, Amount.ZERO)))
                 .toList();
     }
 
