@@ -1,194 +1,121 @@
-// Connects, draws the frame, follows the address bar, and keeps the screen up to date.
-import { Key, LedgerError, connect, contractAccount } from './tallystick.js';
+// The start of the page: connects to the gateway, and keeps what is shown up to date.
+import { refresh } from './js/page/actions.js';
+import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
+import { drawScreen } from './js/page/router.js';
+import { GATEWAY, checkSameLedger, readStatus, session, storedTrust } from './js/page/session.js';
+import { Key, connect } from './tallystick.js';
 import { language } from './words.js';
-import { el, fill, link, note, output, problem, refresh, session, storedTrust, t } from './parts.js';
-import { VIEWS } from './views.js';
 
-const [header, main, footer] = ['header', 'main', 'footer'].map((name) => document.querySelector(name));
-const GATEWAY = new URL('.', import.meta.url);
-const KNOWN_LEDGER = `chainId ${GATEWAY.pathname}`; // one host can serve several ledgers
-const banner = output();
-const historyNotice = output();
-const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
-let [visit, paused, obstacle, connection] = [0, false, null, null];
+/** @import { Client, LedgerError } from './tallystick.js' */
 
-function frame() {
-  const [other, name] = language === 'nl' ? ['en', 'English'] : ['nl', 'Nederlands'];
-  const box = el('input', { type: 'search', 'aria-label': t('searchHint'), placeholder: t('searchHint') });
-  const onsubmit = (event) => {
-    event.preventDefault();
-    location.hash = `#/search?q=${encodeURIComponent(box.value)}`;
-  };
-  fill(
-    header,
-    el('button.skip', { onclick: () => main.focus() }, t('skip')),
-    el(
-      'div.top',
-      el(
-        'a.brand',
-        { href: '#/' },
-        el('img', { src: 'icon.svg', alt: '' }),
-        session.client?.genesis.network ?? 'Tallystick',
-      ),
-      !obstacle && el('form', { role: 'search', onsubmit }, box, el('button', t('search'))),
-      el(
-        'button',
-        {
-          lang: other,
-          onclick: () => {
-            localStorage.language = other;
-            location.reload();
-          },
-        },
-        name,
-      ),
-    ),
-    !obstacle &&
-      el(
-        'nav',
-        [
-          'overview',
-          'blocks',
-          'contracts',
-          'governance',
-          'nodes',
-          ...(session.client.contracts.has('attachments') ? ['data', 'me'] : []),
-          'key',
-        ].map((view) => el('a', { href: `#/${view}` }, t(view))),
-      ),
-    banner,
-    historyNotice,
-  );
-  fill(
-    footer,
-    !obstacle &&
-      el(
-        'div.row.between',
-        el('span', `${t('ledgerId')}: `, el('code', session.client.chainId)),
-        link('trust', t('trust')),
-        el(
-          'button',
-          { onclick: (event) => fill(event.target, t((paused = !paused) ? 'resume' : 'pause')) },
-          t(paused ? 'resume' : 'pause'),
-        ),
-      ),
-  );
-}
+const TICK_MILLIS = 1_000;
 
-async function blocked(error) {
-  if (error.reason === 'WRONG_CHAIN') {
-    const onclick = () => {
-      localStorage[KNOWN_LEDGER] = error.served;
-      start();
-    };
-    return [
-      t('cannotShow'),
-      note('warn', t('otherLedger', el('code', localStorage[KNOWN_LEDGER]), el('code', error.served))),
-      el('button', { onclick }, t('goOn')),
-    ];
-  }
-  // A person needs no role for their own data.
-  const own =
-    error.status === 403 &&
-    session.client &&
-    (await VIEWS.get('me')({ after: location.hash.split('after=')[1] }).catch(() => null));
-  if (own) return [...own, el('h2', t('key')), (await VIEWS.get('key')()).slice(1)];
-  const needsKey = [401, 403].includes(error.status) && error.reason !== 'PROXY_REJECTED';
-  return needsKey
-    ? [t('signIn'), problem(error), (await VIEWS.get('key')()).slice(1)]
-    : [t('cannotShow'), problem(error)];
-}
+/** Health changes without blocks, so the page also refreshes when none come. */
+const TICKS_BETWEEN_IDLE_REFRESHES = 5;
 
-async function draw() {
-  const own = ++visit;
-  const address = location.hash;
-  const [path, query] = address.slice(2).split(/\?(.*)/s);
-  const [name, ...parts] = (path || 'overview').split('/');
-  main.ariaBusy = true;
-  const known = VIEWS.has(name) && parts.every((part) => /^\w[\w.-]*$/.test(part));
-  const [heading, ...content] = await (obstacle || !known
-    ? blocked(obstacle ?? new LedgerError('NOT_FOUND', ''))
-    : VIEWS.get(name)(Object.fromEntries(new URLSearchParams(query)), ...parts).catch(blocked));
-  if (own !== visit) return;
-  fill(main, el('h1', heading), content);
-  main.ariaBusy = null;
-  main.dataset.address = address;
-  document.title = `${main.firstChild.textContent} · ${session.client?.genesis.network ?? 'Tallystick'}`;
-  for (const tab of header.querySelectorAll('nav a')) tab.ariaCurrent = tab.hash === `#/${name}` ? 'page' : null;
-  if (own > 1) {
-    main.focus({ preventScroll: true });
-    scrollTo(0, 0);
-  }
-}
+/** The lists follow a moment after a block, so one refresh would come too early. */
+const REFRESHES_AFTER_A_BLOCK = 2;
 
-async function readStatus(client) {
-  const versions = client.contracts.has('registry') ? client.query('registry', 'AllVersions').catch(() => null) : null;
-  const before = JSON.stringify(session.versions);
-  session.status = await client.get('/v1/status');
-  session.versions = await versions;
-  session.together ??= await contractAccount('governance');
-  session.status.governors.sort((a, b) => a.name.localeCompare(b.name));
-  session.names = new Map([
-    [session.together, t('together')],
-    ...session.status.governors.map((one) => [one.account, one.name]),
-  ]);
-  if (before && before !== JSON.stringify(session.versions)) await client.refresh();
-}
+const BEHIND_PATIENCE_MILLIS = 10_000;
+const RESTART_MILLIS = 1_000;
+const RETRY_MILLIS = 3_000;
 
-/** Says that blocks which the page has shown are missing, until the reader closes the notice. */
-function tellOfLostBlocks(reason) {
-  session.assets.clear();
-  const close = el('button', { onclick: () => fill(historyNotice) }, t('understood'));
-  fill(historyNotice, note('warn', el('p', t(reason)), close));
-}
+/** @type {LedgerError | null} why the page cannot show the ledger */
+let obstacle = null;
 
-/** Refreshes each second while blocks come, and every five otherwise, since health changes without them. */
-async function follow(client, signal) {
-  let stale = 0;
+/** Aborts when the page connects again. */
+let connection = new AbortController();
+
+/**
+ * Calls a listener for each block, and for each change of the connection. Connects again if the stream ends.
+ * @param {Client} client
+ * @param {AbortSignal} signal
+ * @param {() => void} onChange
+ */
+async function watchBlocks(client, signal, onChange) {
+  /** @param {boolean} connected */
   const onConnection = (connected) => {
-    stale = 2; // twice, as the lists follow a moment after a block
-    if (connected || !banner.firstChild) fill(banner, !connected && note('warn', t('offline')));
+    showConnection(connected);
+    onChange();
   };
-  (async () => {
-    for await (const _ of client.stream('blocks', { signal, onConnection, patience: 10_000 })) stale = 2;
-  })().catch((error) => {
-    if (error.reason === 'LOST_HISTORY' || error.reason === 'BEHIND') tellOfLostBlocks(error.reason);
-    pause(1_000).then(start);
-  });
-  for (let round = 1; !signal.aborted; round++) {
-    await pause(1_000);
-    if (!paused && !document.hidden && (stale-- > 0 || round % 5 === 0))
-      await Promise.allSettled([readStatus(client).then(refresh)]);
+  try {
+    const blocks = client.stream('blocks', { signal, onConnection, patience: BEHIND_PATIENCE_MILLIS });
+    while (!(await blocks.next()).done) {
+      onChange();
+    }
+  } catch (error) {
+    const { reason } = /** @type {LedgerError} */ (error);
+    if (reason === 'LOST_HISTORY' || reason === 'BEHIND') {
+      session.assets.clear();
+      showLostBlocks(reason);
+    }
+    setTimeout(() => start(), RESTART_MILLIS);
   }
 }
 
-/** Connects to the ledger that this browser first saw at this address. */
-async function start(retrying) {
-  connection?.abort();
-  const { signal } = (connection = new AbortController());
-  const before = obstacle?.reason;
-  try {
-    session.key = await Key.load();
-    const client = await connect(GATEWAY, { key: session.key });
-    client.trust = storedTrust(client.chainId);
-    if ((localStorage[KNOWN_LEDGER] ??= client.chainId) !== client.chainId)
-      throw new LedgerError('WRONG_CHAIN', '', { served: client.chainId });
-    session.client = client;
-    await readStatus(client);
-    obstacle = null;
-    follow(client, signal);
-  } catch (error) {
-    obstacle = error;
-    fill(banner);
-    pause(3_000).then(() => signal.aborted || start(true));
+/**
+ * Refreshes the screen each second while blocks come, and less often otherwise.
+ * @param {Client} client
+ * @param {AbortSignal} signal
+ */
+async function keepUpToDate(client, signal) {
+  let refreshesDue = 0;
+  watchBlocks(client, signal, () => {
+    refreshesDue = REFRESHES_AFTER_A_BLOCK;
+  });
+  for (let tick = 1; !signal.aborted; tick++) {
+    await new Promise((resolve) => setTimeout(resolve, TICK_MILLIS));
+    const isWatched = !areUpdatesPaused() && !document.hidden;
+    const isDue = refreshesDue > 0 || tick % TICKS_BETWEEN_IDLE_REFRESHES === 0;
+    if (isWatched && isDue) {
+      refreshesDue = Math.max(0, refreshesDue - 1);
+      await readStatus(client).then(refresh, () => {}); // the stream reports a lost connection
+    }
   }
-  if (retrying && obstacle?.reason === before) return;
-  frame();
-  await draw();
+}
+
+/** Connects with this browser's key, to the ledger that this browser first saw at this address. */
+async function openSession() {
+  session.key = await Key.load();
+  const client = await connect(GATEWAY, { key: session.key });
+  client.trust = storedTrust(client.chainId);
+  checkSameLedger(client.chainId);
+  session.client = client;
+  await readStatus(client);
+  return client;
+}
+
+/**
+ * Connects and draws the page. After a failure it tries again until the page connects for another reason.
+ * @param {{isRetry?: boolean}} [options] a retry that fails in the same way leaves the page as it is
+ */
+async function start({ isRetry = false } = {}) {
+  connection.abort();
+  connection = new AbortController();
+  const { signal } = connection;
+  const reasonBefore = obstacle?.reason;
+  try {
+    keepUpToDate(await openSession(), signal);
+    obstacle = null;
+  } catch (error) {
+    obstacle = /** @type {LedgerError} */ (error);
+    showConnection(true); // the screen explains the obstacle, so the banner need not
+    setTimeout(() => signal.aborted || start({ isRetry: true }), RETRY_MILLIS);
+  }
+  if (isRetry && obstacle?.reason === reasonBefore) {
+    return;
+  }
+  drawFrame({ isConnected: obstacle === null });
+  await drawScreen(obstacle);
   performance.mark('content');
 }
 
 document.documentElement.lang = language;
-addEventListener('hashchange', () => (session.status || obstacle) && draw());
+addEventListener('hashchange', () => {
+  const hasStarted = session.status || obstacle;
+  if (hasStarted) {
+    drawScreen(obstacle);
+  }
+});
 addEventListener('keychange', () => start());
 start();

@@ -1,0 +1,176 @@
+// Parts that change after they are drawn: buttons with their result or problem, and regions that follow the ledger.
+import { el, fill, note, quotedNames } from './elements.js';
+import { number } from './formats.js';
+import { acceptRecovery } from './session.js';
+import { findText, phrase, t } from './texts.js';
+import { detailsLink, sentence } from './values.js';
+
+/** @import { LedgerError, Recovery } from '../../tallystick.js' */
+/** @import { Child } from './elements.js' */
+
+/** @typedef {Partial<LedgerError>} Problem anything that was thrown; only a bug has no `reason` */
+
+export const UNAUTHORIZED = 401;
+export const FORBIDDEN = 403;
+
+/** These reasons need no technical detail and no alarm. */
+const ORDINARY_REASONS = ['NO_STATEMENT', 'NO_PROJECTION', 'INDETERMINATE', 'CHANGED'];
+
+/** How long the browser gets to start a download. */
+const DOWNLOAD_LIFETIME_MILLIS = 60_000;
+
+/** @type {WeakMap<Element, () => Promise<Child>>} how each live region is drawn */
+const renderers = new WeakMap();
+
+/** A place for results, whose changes screen readers announce. */
+export function output() {
+  return el('div', { role: 'status', tabindex: -1 });
+}
+
+/**
+ * A button that does its work once at a time, and shows the result or the problem. In a form it needs valid fields.
+ * @param {Child} text
+ * @param {HTMLElement} result from `output`
+ * @param {() => Promise<Child>} work
+ * @param {boolean} [primary] whether the button stands out
+ * @param {(error: any) => Child} [explain] shows a failure of the work
+ */
+export function actionButton(text, result, work, primary = true, explain = problem) {
+  const button = el(primary ? 'button.primary' : 'button', text);
+  button.onclick = async (event) => {
+    event.preventDefault();
+    const isDoubleClick = event.detail > 1;
+    if (button.ariaDisabled || isDoubleClick || button.form?.reportValidity() === false) {
+      return;
+    }
+    button.ariaDisabled = 'true'; // unlike `disabled`, this keeps the keyboard's focus
+    fill(result, el('p.soft', t('common.working')));
+    fill(result, await work().catch(explain));
+    result.scrollIntoView({ block: 'nearest' });
+    button.ariaDisabled = null;
+  };
+  return button;
+}
+
+/**
+ * An `actionButton` that does not stand out.
+ * @param {Child} text
+ * @param {HTMLElement} result
+ * @param {() => Promise<Child>} work
+ */
+export function secondaryButton(text, result, work) {
+  return actionButton(text, result, work, false);
+}
+
+/** A required field into which the reader pastes an id. */
+export function idField() {
+  return el('input', { type: 'text', required: true, autocomplete: 'off', spellcheck: 'false' });
+}
+
+/** @param {Recovery} recovery */
+export function recoverySentence({ height, signers, validators }) {
+  const values = { height: number(height), governors: quotedNames(signers), validators: quotedNames(validators) };
+  return el('p', phrase('recovery.sentence', values));
+}
+
+/**
+ * Asks for the id instead of showing it: a forged proof must not be one click away from being believed.
+ * @param {Recovery} recovery
+ * @returns {HTMLElement}
+ */
+function recoveryQuestion(recovery) {
+  const id = idField();
+  const result = output();
+  const accept = actionButton(t('recovery.accept'), result, async () => {
+    if (id.value.trim().toLowerCase() !== recovery.id) {
+      return note('bad', phrase('recovery.otherId', { id: el('code', recovery.id) }));
+    }
+    acceptRecovery(recovery.id);
+    return el('p', t('recovery.accepted'));
+  });
+  return note(
+    'warn',
+    el('strong', t('problem.RECOVERY_NOT_ACCEPTED')),
+    recoverySentence(recovery),
+    el('p', t('recovery.askGovernors')),
+    el('label', t('recovery.id'), id),
+    accept,
+    result,
+  );
+}
+
+/**
+ * Explains an error in the reader's language.
+ * @param {Problem} error
+ * @returns {HTMLElement}
+ */
+export function problem(error) {
+  const { reason, status, message, revert, recovery, id } = error;
+  if (reason === 'RECOVERY_NOT_ACCEPTED' && recovery) {
+    return recoveryQuestion(recovery);
+  }
+  if (!reason) {
+    console.error(error);
+  }
+  const lacksRole = status === FORBIDDEN && reason !== 'PROXY_REJECTED';
+  const isOrdinary = lacksRole || ORDINARY_REASONS.includes(reason ?? '');
+  const advice = lacksRole ? t('problem.noRole') : (findText(`problem.${reason}`) ?? t('problem.other'));
+  const explanation = revert ? sentence(revert) : [advice, !isOrdinary && el('small', { lang: 'en' }, message)];
+  return note(isOrdinary ? 'warn' : 'bad', explanation, id && el('p', detailsLink(id)));
+}
+
+/**
+ * Lets the browser save a file.
+ * @param {string} name
+ * @param {BlobPart | Uint8Array} content
+ */
+export function download(name, content) {
+  const href = URL.createObjectURL(new Blob([/** @type {BlobPart} */ (content)]));
+  el('a', { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_LIFETIME_MILLIS);
+}
+
+/**
+ * A region that `refresh` draws again.
+ * @param {() => Promise<Child>} render its failure is shown the first time; later the region stays as it is
+ * @returns {Promise<HTMLElement>}
+ */
+export async function live(render) {
+  const region = el('div.live', await render().catch(problem));
+  renderers.set(region, render);
+  return region;
+}
+
+/**
+ * Whether the reader has the keyboard's focus, a pressed button or a selection in a region.
+ * @param {Element} region
+ */
+function isInUse(region) {
+  const selection = getSelection();
+  const hasSelection = selection !== null && !selection.isCollapsed && region.contains(selection.anchorNode);
+  return hasSelection || region.querySelector(':focus-visible, :active') !== null;
+}
+
+/** @param {Element} region */
+async function redraw(region) {
+  const render = renderers.get(region);
+  if (!render) {
+    return;
+  }
+  const fresh = el('div.live', await render());
+  const freshDisclosures = fresh.querySelectorAll('details');
+  for (const [index, disclosure] of region.querySelectorAll('details').entries()) {
+    freshDisclosures[index]?.toggleAttribute('open', disclosure.open);
+  }
+  if (!isInUse(region) && !region.isEqualNode(fresh)) {
+    fill(region, [...fresh.childNodes]);
+  }
+}
+
+/**
+ * Draws all live regions again, except those in use. It never fails.
+ * @returns {Promise<void>}
+ */
+export async function refresh() {
+  await Promise.allSettled(Array.from(document.querySelectorAll('.live'), redraw));
+}

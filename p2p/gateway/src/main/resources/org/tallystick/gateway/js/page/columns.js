@@ -1,0 +1,62 @@
+// The columns of a table or an event, as the projection flattens their records.
+import { t } from './texts.js';
+import { contentType, fieldsOf, title } from './values.js';
+
+/** @import { Schema, ValueType } from '../../tallystick.js' */
+
+/**
+ * @typedef {object} Column
+ * @property {string} path into a row, such as `value.terms.until`
+ * @property {ValueType} type
+ * @property {string} name for people
+ */
+
+/**
+ * Divides a column into one for each simple field within it.
+ * @param {Schema} schema
+ * @param {Column} column
+ * @returns {Column[]}
+ */
+function flatten(schema, column) {
+  const { path, type } = column;
+  switch (type.type) {
+    case 'nothing':
+      return [];
+    case 'optional':
+      return flatten(schema, { ...column, type: contentType(type) });
+    case 'named':
+      return type.of.flatMap((/** @type {string} */ record) => flatten(schema, { ...column, type: { type: record } }));
+    default: {
+      const ofFields = fieldsOf(schema, type.type)?.flatMap((field) => {
+        const name = title(schema, `${type.type}.${field.name}`);
+        return flatten(schema, { path: `${path}.${field.name}`, type: field, name });
+      });
+      return ofFields ?? [column];
+    }
+  }
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} name of a table or an event
+ * @returns {Column[]}
+ */
+export function columnsOf(schema, name) {
+  const table = schema.tables.find((candidate) => candidate.name === name);
+  const first = table
+    ? { path: 'key', type: table.key, name: t('common.id') }
+    : { path: 'time', type: { type: 'instant' }, name: t('common.time') };
+  const second = { path: 'value', type: table?.value ?? { type: name }, name: t('common.value') };
+  const columns = [...flatten(schema, first), ...flatten(schema, second)];
+  const byPath = new Map(columns.map((column) => [column.path, column])); // variants share fields of the same name
+  return [...byPath.values()];
+}
+
+/**
+ * @param {any} row
+ * @param {Column} column
+ * @returns {unknown}
+ */
+export function cellOf(row, { path }) {
+  return path.split('.').reduce((value, step) => value?.[step], row);
+}

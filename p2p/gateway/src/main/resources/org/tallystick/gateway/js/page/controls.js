@@ -1,0 +1,259 @@
+// Input controls for the values of any contract, made from its schema.
+import { el, fill } from './elements.js';
+import { unitOf } from './formats.js';
+import { session } from './session.js';
+import { phrase, t } from './texts.js';
+import { contentType, fieldsOf, title } from './values.js';
+
+/** @import { Field, Schema, ValueType } from '../../tallystick.js' */
+/** @import { Attributes, Child } from './elements.js' */
+
+/**
+ * @typedef {object} Control
+ * @property {Child} node
+ * @property {() => any} read gives the value as the client takes it
+ */
+
+/** @typedef {Control & {node: HTMLElement}} SimpleControl one that is a single element */
+/** @typedef {Iterable<string[]>} Options each `[value, text]` */
+
+const ID_ATTRIBUTES = { required: true, pattern: '\\s*[0-9a-fA-F]{64}\\s*' };
+
+/** Gives each list of suggestions an id of its own. */
+let suggestionLists = 0;
+
+/**
+ * @param {Options} options
+ * @param {string} [selected]
+ */
+function optionElements(options, selected) {
+  return Array.from(options, ([value, text]) => el('option', { value, selected: value === selected }, text));
+}
+
+/**
+ * @param {string} name
+ * @param {Options} options
+ * @param {string} [selected]
+ * @returns {SimpleControl}
+ */
+export function choice(name, options, selected) {
+  const select = el('select', optionElements(options, selected));
+  return { node: el('label', name, select), read: () => select.value };
+}
+
+/**
+ * @param {Child} name
+ * @returns {SimpleControl}
+ */
+function checkbox(name) {
+  const box = el('input', { type: 'checkbox' });
+  return { node: el('label', box, name), read: () => box.checked };
+}
+
+/** @param {string} typed */
+function tidyHex(typed) {
+  return typed.trim().toLowerCase();
+}
+
+/**
+ * @param {string} name
+ * @param {Attributes} attributes
+ * @param {{hint?: string, parse?: (typed: string) => unknown, suggestions?: string[][]}} [options]
+ * @returns {Control}
+ */
+function textField(name, attributes, { hint, parse = (typed) => typed, suggestions = [] } = {}) {
+  const hasSuggestions = suggestions.length > 0;
+  const list = hasSuggestions
+    ? el('datalist', { id: `known-${suggestionLists++}` }, optionElements(suggestions))
+    : null;
+  const field = el('input', { autocomplete: 'off', list: list?.id, ...attributes });
+  return { node: [el('label', name, hint && el('small', hint), field), list], read: () => parse(field.value) };
+}
+
+/**
+ * A number in its unit, with a point or a comma. The value counts the smallest parts, such as cents.
+ * @param {ValueType} type
+ * @param {string} name
+ */
+function numberField(type, name) {
+  const { name: unit, digits } = unitOf(type);
+  const isAmount = type.type === 'amount';
+  const signPattern = isAmount ? '' : '-?';
+  const fractionPattern = digits > 0 ? `([.,]\\d{1,${digits}})?` : '';
+  const attributes = {
+    required: true,
+    pattern: `${signPattern}\\d+${fractionPattern}`,
+    inputmode: isAmount && 'decimal',
+  };
+  /** @param {string} typed */
+  const parse = (typed) => {
+    const [whole, fraction = ''] = typed.split(/[.,]/);
+    return String(BigInt(whole + fraction.padEnd(digits, '0')));
+  };
+  return textField(name, attributes, { hint: unit, parse });
+}
+
+/**
+ * @param {string} name
+ * @param {string[][]} suggestions each `[id, name]`
+ */
+function hashField(name, suggestions) {
+  return textField(name, ID_ATTRIBUTES, { hint: t('form.hexHint'), parse: tidyHex, suggestions });
+}
+
+function knownAccounts() {
+  const own = session.key ? [[session.key.account, t('key.title')]] : [];
+  return [...own, ...session.names];
+}
+
+/**
+ * A control that is made again whenever the value of another one changes.
+ * @param {SimpleControl} leader
+ * @param {(value: any) => Control | null} controlFor
+ * @returns {Control} its value is undefined while there is no control
+ */
+export function dependentControl(leader, controlFor) {
+  const place = el('div');
+  /** @type {Control | null} */
+  let current = null;
+  const update = () => {
+    current = controlFor(leader.read());
+    fill(place, current?.node);
+  };
+  leader.node.oninput = update;
+  update();
+  return { node: place, read: () => current?.read() };
+}
+
+/**
+ * @param {Schema} schema
+ * @param {ValueType} type
+ * @param {string} name
+ * @returns {Control}
+ */
+function optionalControl(schema, type, name) {
+  const isGiven = checkbox(phrase('form.fillIn', { field: name }));
+  const content = dependentControl(isGiven, (given) => (given ? control(schema, contentType(type), name) : null));
+  return { node: [isGiven.node, content.node], read: content.read };
+}
+
+/**
+ * A choice of one of several records, and the fields of that record.
+ * @param {Schema} schema
+ * @param {string[]} records
+ * @param {string} name
+ * @returns {Control}
+ */
+function variantControl(schema, records, name) {
+  const options = records.map((record) => [record, title(schema, record)]);
+  const kind = choice(t('form.kind'), options);
+  const content = dependentControl(kind, (record) => control(schema, { type: record }, name));
+  return { node: [kind.node, content.node], read: () => ({ _type: kind.read(), ...content.read() }) };
+}
+
+/**
+ * @param {Schema} schema
+ * @param {ValueType} type
+ * @param {string} name
+ * @returns {Control}
+ */
+function listControl(schema, type, name) {
+  /** @type {Control[]} */
+  const items = [];
+  const place = el('div');
+  const showItems = () => {
+    const nodes = items.map((item) => item.node);
+    fill(place, nodes).dispatchEvent(new Event('input', { bubbles: true })); // the form reads its values back
+  };
+  const add = () => {
+    if (items.length < (type.max ?? 0)) {
+      items.push(control(schema, contentType(type), `${name} ${items.length + 1}`));
+    }
+    showItems();
+  };
+  const remove = () => {
+    items.pop();
+    showItems();
+  };
+  const buttons = el(
+    'div.row',
+    el('button', { type: 'button', onclick: add }, t('form.add')),
+    el('button', { type: 'button', onclick: remove }, t('form.remove')),
+  );
+  return { node: el('fieldset', el('legend', name), place, buttons), read: () => items.map((item) => item.read()) };
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} record
+ * @param {Field[]} fields
+ * @param {string} name empty for the record of a whole form
+ * @returns {Control}
+ */
+function recordControl(schema, record, fields, name) {
+  const controls = fields.map((field) => control(schema, field, title(schema, `${record}.${field.name}`)));
+  const nodes = controls.map(({ node }) => node);
+  return {
+    node: name ? el('fieldset', el('legend', name), nodes) : nodes,
+    read: () => Object.fromEntries(fields.map((field, index) => [field.name, controls[index].read()])),
+  };
+}
+
+/**
+ * The control for a record or an enum of the schema.
+ * @param {Schema} schema
+ * @param {string} typeName
+ * @param {string} name
+ */
+function declaredControl(schema, typeName, name) {
+  const fields = fieldsOf(schema, typeName);
+  if (fields) {
+    return recordControl(schema, typeName, fields, name);
+  }
+  const constants = /** @type {string[]} */ (schema.types[typeName]);
+  const options = constants.map((constant) => [constant, title(schema, `${typeName}.${constant}`)]);
+  return choice(name, options);
+}
+
+/**
+ * The control for a value of any type.
+ * @param {Schema} schema
+ * @param {ValueType & {name?: string}} type
+ * @param {string} [name] its label
+ * @returns {Control}
+ */
+export function control(schema, type, name = '') {
+  switch (type.type) {
+    case 'long':
+    case 'int':
+    case 'amount':
+      return numberField(type, name);
+    case 'boolean':
+      return checkbox(name);
+    case 'text':
+      return textField(name, { maxlength: type.max }, { hint: type.published ? t('form.published') : undefined });
+    case 'bytes': {
+      const attributes = { pattern: '([0-9a-fA-F]{2})*', maxlength: 2 * (type.max ?? 0) };
+      return textField(name, attributes, { hint: t('form.bytesHint'), parse: tidyHex });
+    }
+    case 'instant': {
+      const attributes = { type: 'datetime-local', required: true };
+      return textField(name, attributes, { parse: (typed) => new Date(typed).toISOString() });
+    }
+    case 'account':
+      return hashField(name, knownAccounts());
+    case 'hash':
+      return hashField(name, type.name === 'asset' ? [...session.assets] : []);
+    case 'key':
+    case 'signature':
+      return textField(name, { required: true, pattern: 'ed25519:[0-9a-f:]+' }, { hint: 'ed25519:…', parse: tidyHex });
+    case 'list':
+      return listControl(schema, type, name);
+    case 'optional':
+      return optionalControl(schema, type, name);
+    case 'named':
+      return variantControl(schema, type.of, name);
+    default:
+      return declaredControl(schema, type.type, name);
+  }
+}

@@ -1,0 +1,198 @@
+// Makes elements. Text reaches the document only as text nodes, so nothing from the ledger can become markup.
+import { safeText } from '../../tallystick.js';
+import { t } from './texts.js';
+
+/**
+ * Content of an element: text, a node, or a list of these. `false`, `null` and `undefined` show nothing.
+ * @typedef {Node | string | number | false | null | undefined | void | Children} Child
+ */
+/** @typedef {Child[]} Children */
+
+/**
+ * A function is a listener, such as `onclick`. An attribute that is `false`, `null` or `undefined` is left out.
+ * @typedef {{[name: string]: string | number | boolean | null | undefined | ((event: any) => unknown)}} Attributes
+ */
+
+/**
+ * @template {string} Name
+ * @typedef {Name extends keyof HTMLElementTagNameMap ? HTMLElementTagNameMap[Name] : HTMLElement} ElementNamed
+ */
+
+/**
+ * @template {string} Selector
+ * @typedef {ElementNamed<Selector extends `${infer Name}.${string}` ? Name : Selector>} ElementOf
+ */
+
+/** Characters that are controls or turn the direction of the text after them, except for line breaks and tabs. */
+const CONTROLS = /(?![\n\t])[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu;
+
+const MAX_UNSHORTENED_LENGTH = 16;
+const SHORT_ID_LENGTH = 8;
+
+/**
+ * @param {Child} child
+ * @returns {(Node | string)[]}
+ */
+function nodesOf(child) {
+  if (Array.isArray(child)) {
+    return child.flatMap(nodesOf);
+  }
+  if (child instanceof Node) {
+    return [child];
+  }
+  return child == null || child === false ? [] : [String(child).replace(CONTROLS, safeText)];
+}
+
+/**
+ * Replaces the content of an element.
+ * @template {Element} Parent
+ * @param {Parent} element
+ * @param {Child[]} children
+ * @returns {Parent}
+ */
+export function fill(element, ...children) {
+  element.replaceChildren(...nodesOf(children));
+  return element;
+}
+
+/**
+ * @param {Attributes | Child} argument
+ * @returns {argument is Attributes}
+ */
+function isAttributes(argument) {
+  return argument?.constructor === Object;
+}
+
+/**
+ * Makes an element: `el('a.brand', { href: '#/' }, 'Home')`.
+ * @template {string} Selector
+ * @param {Selector} selector its name, and each of its classes after a point
+ * @param {Attributes | Child} [first] its attributes, or else its first child
+ * @param {Child[]} children
+ * @returns {ElementOf<Selector>}
+ */
+export function el(selector, first, ...children) {
+  const [name, ...classes] = selector.split('.');
+  const element = /** @type {ElementOf<Selector>} */ (document.createElement(name));
+  element.classList.add(...classes);
+  if (!isAttributes(first)) {
+    return fill(element, first, children);
+  }
+  for (const [attribute, value] of Object.entries(first)) {
+    if (typeof value === 'function') {
+      Reflect.set(element, attribute, value);
+    } else if (value != null && value !== false) {
+      element.setAttribute(attribute, String(value));
+    }
+  }
+  return fill(element, children);
+}
+
+/**
+ * A link to a screen.
+ * @param {string} path what follows `#/`
+ * @param {Child[]} text
+ */
+export function link(path, ...text) {
+  return el('a', { href: `#/${path}` }, text);
+}
+
+/**
+ * A box on the screen.
+ * @param {Child} heading null for none
+ * @param {Child[]} body
+ */
+export function card(heading, ...body) {
+  return el('section', heading ? el('h2', heading) : null, body);
+}
+
+/**
+ * A coloured message.
+ * @param {string} tone `good`, `warn` or `bad`
+ * @param {Child[]} body
+ */
+export function note(tone, ...body) {
+  return el(`div.note.${tone}`, body);
+}
+
+/**
+ * A coloured word.
+ * @param {string} tone `good`, `warn` or `bad`
+ * @param {string} text
+ */
+export function badge(tone, text) {
+  return el(`span.badge.${tone}`, text);
+}
+
+/**
+ * A list with a rule between its items.
+ * @param {Child[]} items
+ * @param {string} [textIfEmpty]
+ * @returns {HTMLElement}
+ */
+export function lines(items, textIfEmpty = t('common.none')) {
+  if (items.length === 0) {
+    return el('p.soft', textIfEmpty);
+  }
+  const listItems = items.map((item) => el('li', item));
+  return el('ul.lines', listItems);
+}
+
+/**
+ * Names with their values. A pair whose value is null or undefined is left out.
+ * @param {Child[][]} pairs each `[name, value]`
+ */
+export function facts(...pairs) {
+  const entries = pairs.filter(([, value]) => value != null).map(([name, value]) => [el('dt', name), el('dd', value)]);
+  return el('dl', entries);
+}
+
+/**
+ * A part that the reader can open.
+ * @param {Child} summary
+ * @param {Child[]} body
+ */
+export function disclosure(summary, ...body) {
+  return el('details', el('summary', summary), body);
+}
+
+/**
+ * A table that scrolls sideways. On a narrow screen each cell shows its column's heading.
+ * @param {string} name for screen readers
+ * @param {Child[]} headings
+ * @param {Child[][]} rows
+ */
+export function table(name, headings, rows) {
+  const heads = headings.map((heading) => el('th', { scope: 'col' }, heading));
+  const body = rows.map((row) => {
+    const cells = row.map((cell, column) => el('td', { 'data-head': heads[column].textContent }, el('div', cell)));
+    return el('tr', cells);
+  });
+  const content = el('table', el('thead', el('tr', heads)), el('tbody', body));
+  return el('div.scroll', { tabindex: 0, role: 'group', 'aria-label': name }, content);
+}
+
+/**
+ * @param {Child[]} items
+ * @returns {Child[]} with commas between them
+ */
+export function commas(items) {
+  return items.map((item, index) => [index > 0 && ', ', item]);
+}
+
+/**
+ * Names of validators or governors, each in quotation marks.
+ * @param {string[]} names
+ */
+export function quotedNames(names) {
+  return commas(names.map((name) => el('q', name)));
+}
+
+/**
+ * The beginning of an id or a key. Its tooltip has all of it.
+ * @param {string} id
+ */
+export function short(id) {
+  const beginning = `${id.replace('ed25519:', '').slice(0, SHORT_ID_LENGTH)}…`;
+  return el('code', { title: id }, id.length > MAX_UNSHORTENED_LENGTH ? beginning : id);
+}

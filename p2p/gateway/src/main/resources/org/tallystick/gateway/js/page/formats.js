@@ -1,0 +1,102 @@
+// Numbers, amounts and times in the reader's language.
+import { language } from '../../words.js';
+import { el, link } from './elements.js';
+import { t } from './texts.js';
+
+/** @import { ValueType } from '../../tallystick.js' */
+
+/** The greatest `long`, which stands for no limit. */
+export const UNLIMITED = '9223372036854775807';
+
+const LOCALE = language === 'nl' ? 'nl-NL' : 'en-GB';
+const DATE_FORMAT = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'medium' });
+const CURRENCY_CODE = /^[A-Z]{3}$/;
+const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
+const SIZE_STEP = 1024;
+
+const MILLISECOND = { unit: 'millisecond', millis: 1 };
+const TIME_UNITS = [
+  { unit: 'day', millis: 86_400_000 },
+  { unit: 'hour', millis: 3_600_000 },
+  { unit: 'minute', millis: 60_000 },
+  { unit: 'second', millis: 1_000 },
+];
+
+/**
+ * A whole number of any size, with separators between the thousands.
+ * @param {string | number} value
+ */
+export function number(value) {
+  return BigInt(value).toLocaleString(LOCALE);
+}
+
+/**
+ * A date and time, in the reader's time zone.
+ * @param {string} instant in its JSON form, which is a number of milliseconds beyond the year 9999
+ */
+export function time(instant) {
+  const hasDate = instant.includes('T');
+  return hasDate ? el('time', { datetime: instant }, DATE_FORMAT.format(new Date(instant))) : `${instant} ms`;
+}
+
+/** @param {string | number} height */
+export function blockLink(height) {
+  return link(`blocks/${height}`, number(height));
+}
+
+/**
+ * A length of time, in the largest unit that gives a whole number.
+ * @param {string | number} length a positive whole number of milliseconds
+ * @returns {string} such as "90 minutes" or "1 day"
+ */
+export function duration(length) {
+  const { unit, millis } = TIME_UNITS.find((candidate) => Number(length) % candidate.millis === 0) ?? MILLISECOND;
+  return (Number(length) / millis).toLocaleString(LOCALE, { style: 'unit', unit, unitDisplay: 'long' });
+}
+
+/**
+ * @param {number} bytes
+ * @returns {string} such as "1.5 KiB"
+ */
+export function byteSize(bytes) {
+  let value = bytes;
+  let unit = 0;
+  while (value >= SIZE_STEP && unit < SIZE_UNITS.length - 1) {
+    value /= SIZE_STEP;
+    unit++;
+  }
+  return `${value.toLocaleString(LOCALE, { maximumFractionDigits: 1 })}\u00a0${SIZE_UNITS[unit]}`;
+}
+
+/**
+ * The unit of a number, and its digits after the point: `EUR/100` gives `{name: 'EUR', digits: 2}`.
+ * @param {ValueType} type
+ * @returns {{name: string | undefined, digits: number}}
+ */
+export function unitOf({ unit }) {
+  const fraction = /^(.+)\/1(0{1,18})$/.exec(unit ?? '');
+  return fraction ? { name: fraction[1], digits: fraction[2].length } : { name: unit, digits: 0 };
+}
+
+/**
+ * A number with its unit.
+ * @param {ValueType} type
+ * @param {string | number} value
+ * @returns {string}
+ */
+export function quantity(type, value) {
+  if (value === UNLIMITED) {
+    return t('common.unlimited');
+  }
+  const { name, digits } = unitOf(type);
+  if (!name) {
+    return type.type === 'amount' ? number(value) : String(value);
+  }
+  // Intl reads a decimal text exactly, whereas a number would lose digits above 2^53.
+  const decimal = /** @type {`${number}`} */ (`${value}e-${digits}`);
+  const precision = { minimumFractionDigits: digits, maximumFractionDigits: digits };
+  if (CURRENCY_CODE.test(name)) {
+    return new Intl.NumberFormat(LOCALE, { style: 'currency', currency: name, ...precision }).format(decimal);
+  }
+  return `${new Intl.NumberFormat(LOCALE, precision).format(decimal)} ${name}`;
+}

@@ -1,0 +1,130 @@
+// Forms for the calls and queries of any contract, and the sending of a call.
+import { encodeCall, toHex } from '../../tallystick.js';
+import { actionButton, output, secondaryButton } from './actions.js';
+import { control } from './controls.js';
+import { el, facts, fill, link, note } from './elements.js';
+import { blockLink } from './formats.js';
+import { isGovernor, lookUpAssetsIn, session } from './session.js';
+import { phrase, t } from './texts.js';
+import { detailsLink, sentence, show, story } from './values.js';
+
+/** @import { Schema, SignedTransaction, ValueType } from '../../tallystick.js' */
+/** @import { Child } from './elements.js' */
+
+const PROPOSAL_LIFETIME_MILLIS = 30 * 24 * 60 * 60 * 1_000;
+
+/** @type {Map<string, SignedTransaction | undefined>} the transactions whose outcome is unknown, by their call */
+const indeterminate = new Map();
+
+/**
+ * Makes a call. While its outcome is unknown, the same call sends the same transaction, so that it cannot happen twice.
+ * @param {string} contract
+ * @param {string} name
+ * @param {object} fields
+ */
+async function callOnce(contract, name, fields) {
+  const { client } = session;
+  const call = JSON.stringify([client.account, contract, name, fields]);
+  const earlier = indeterminate.get(call);
+  try {
+    const final = await (earlier ? client.submit(earlier) : client.call(contract, name, fields));
+    indeterminate.delete(call);
+    return final;
+  } catch (error) {
+    indeterminate.set(call, /** @type {{transaction?: SignedTransaction}} */ (error).transaction);
+    throw error;
+  }
+}
+
+/**
+ * Signs and sends a call.
+ * @param {string} contract
+ * @param {string} name
+ * @param {object} fields
+ * @returns {Promise<HTMLElement>} a note that tells what it did
+ */
+export async function send(contract, name, fields) {
+  const { id, status, receipt } = await callOnce(contract, name, fields);
+  await lookUpAssetsIn(receipt).catch(() => {}); // the call is final, whatever happens now
+  return note(
+    'good',
+    el('strong', phrase('form.final', { block: blockLink(receipt.height) })),
+    el('p', story(status, receipt), ' ', detailsLink(id)),
+  );
+}
+
+/**
+ * Proposes a call to the governors.
+ * @param {string} contract
+ * @param {string} name
+ * @param {object} fields
+ */
+async function propose(contract, name, fields) {
+  const call = toHex(encodeCall(await session.client.schema(contract), name, fields));
+  const proposal = {
+    epoch: session.status.epoch,
+    atHeight: 0,
+    validUntil: Date.parse(session.status.health.time) + PROPOSAL_LIFETIME_MILLIS,
+    calls: [{ contract, call }],
+    reason: '',
+    evidence: [],
+  };
+  return send('governance', 'Propose', { proposal });
+}
+
+/**
+ * @param {string} contract
+ * @param {string} name
+ * @param {() => object} readFields
+ * @param {HTMLElement} result
+ */
+function callButtons(contract, name, readFields, result) {
+  if (!session.key) {
+    return note('warn', phrase('form.needKey', { link: link('key', t('key.title')) }));
+  }
+  const sendButton = actionButton(t('form.send'), result, async () => send(contract, name, readFields()));
+  if (!isGovernor()) {
+    return el('div.row', sendButton);
+  }
+  const proposeButton = secondaryButton(t('form.propose'), result, async () => propose(contract, name, readFields()));
+  return [el('div.row', sendButton, proposeButton), el('small', t('form.replaces'))];
+}
+
+/**
+ * A form for a call. It reads the call back as a sentence before the reader signs it.
+ * @param {Schema} schema
+ * @param {{name: string}} call
+ * @returns {Child}
+ */
+export function callForm(schema, { name }) {
+  const hasAttachment = JSON.stringify(schema.types[name]).includes('Attachment<');
+  if (hasAttachment) {
+    return el('p.soft', t('form.needsApplication'));
+  }
+  const { contract } = schema;
+  const fields = control(schema, { type: name });
+  const readBack = el('div.lead');
+  const result = output();
+  const form = el('form', fields.node, readBack, callButtons(contract, name, fields.read, result));
+  form.oninput = () => fill(readBack, form.matches(':valid') && sentence({ contract, name, value: fields.read() }));
+  form.onsubmit = (event) => event.preventDefault();
+  return [form, result];
+}
+
+/**
+ * A form for a query.
+ * @param {Schema} schema
+ * @param {{name: string, answer: ValueType}} query
+ * @returns {Child}
+ */
+export function queryForm(schema, { name, answer }) {
+  const fields = control(schema, { type: name });
+  const result = output();
+  const askButton = actionButton(t('form.ask'), result, async () => {
+    const value = await session.client.query(schema.contract, name, fields.read());
+    const withoutValue = t(answer.type === 'nothing' ? 'common.yes' : 'common.none');
+    const shown = value == null ? withoutValue : show(schema, answer, value, { whole: true });
+    return note('good', facts([t('common.answer'), shown]));
+  });
+  return [el('form', fields.node, askButton), result];
+}

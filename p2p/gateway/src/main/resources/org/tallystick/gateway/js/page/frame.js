@@ -1,0 +1,111 @@
+// The header and the footer around all screens, and the notices in the header.
+import { language } from '../../words.js';
+import { output } from './actions.js';
+import { el, fill, link, note } from './elements.js';
+import { session, shownSchema } from './session.js';
+import { t } from './texts.js';
+
+const header = /** @type {HTMLElement} */ (document.querySelector('header'));
+const footer = /** @type {HTMLElement} */ (document.querySelector('footer'));
+
+/** Where the screen stands. */
+export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
+
+const connectionNotice = output();
+const lostBlocksNotice = output();
+let isPaused = false;
+
+/** Whether the reader has asked the screen to stand still. */
+export function areUpdatesPaused() {
+  return isPaused;
+}
+
+export function ledgerName() {
+  return session.client?.genesis.network ?? 'Tallystick';
+}
+
+/** @param {boolean} isConnected */
+export function showConnection(isConnected) {
+  if (isConnected) {
+    fill(connectionNotice);
+  } else if (!connectionNotice.hasChildNodes()) {
+    fill(connectionNotice, note('warn', t('frame.offline'))); // only once, as a screen reader announces each change
+  }
+}
+
+/**
+ * Says that blocks which the page has shown are missing, until the reader closes the notice.
+ * @param {'LOST_HISTORY' | 'BEHIND'} reason
+ */
+export function showLostBlocks(reason) {
+  const closeButton = el('button', { onclick: () => fill(lostBlocksNotice) }, t('frame.closeNotice'));
+  fill(lostBlocksNotice, note('warn', el('p', t(`problem.${reason}`)), closeButton));
+}
+
+function searchForm() {
+  const box = el('input', { type: 'search', 'aria-label': t('frame.searchHint'), placeholder: t('frame.searchHint') });
+  const form = el('form', { role: 'search' }, box, el('button', t('frame.search')));
+  form.onsubmit = (event) => {
+    event.preventDefault();
+    location.hash = `#/search?q=${encodeURIComponent(box.value)}`;
+  };
+  return form;
+}
+
+function languageButton() {
+  const [other, name] = language === 'nl' ? ['en', 'English'] : ['nl', 'Nederlands'];
+  const onclick = () => {
+    localStorage.language = other;
+    location.reload();
+  };
+  return el('button', { lang: other, onclick }, name);
+}
+
+function navigation() {
+  return el(
+    'nav',
+    link('overview', t('overview.title')),
+    link('blocks', t('blocks.title')),
+    link('contracts', t('contracts.title')),
+    link('governance', t('governance.title')),
+    link('nodes', t('nodes.title')),
+    shownSchema('attachments') && [link('data', t('privacy.title')), link('me', t('myData.title'))],
+    link('key', t('key.title')),
+  );
+}
+
+function pauseButton() {
+  const text = () => t(isPaused ? 'frame.resume' : 'frame.pause');
+  const button = el('button', text());
+  button.onclick = () => {
+    isPaused = !isPaused;
+    fill(button, text());
+  };
+  return button;
+}
+
+function footerRow() {
+  const ledgerId = el('span', `${t('frame.ledgerId')}: `, el('code', session.client.chainId));
+  return el('div.row.between', ledgerId, link('trust', t('trust.title')), pauseButton());
+}
+
+/** @param {{isConnected: boolean}} state without a connection there is nothing to search or to navigate */
+export function drawFrame({ isConnected }) {
+  const brand = el('a.brand', { href: '#/' }, el('img', { src: 'icon.svg', alt: '' }), ledgerName());
+  fill(
+    header,
+    el('button.skip', { onclick: () => main.focus() }, t('frame.skip')),
+    el('div.top', brand, isConnected && searchForm(), languageButton()),
+    isConnected && navigation(),
+    connectionNotice,
+    lostBlocksNotice,
+  );
+  fill(footer, isConnected && footerRow());
+}
+
+/** @param {string} section the first part of the address */
+export function markCurrentTab(section) {
+  for (const tab of header.querySelectorAll('nav a')) {
+    tab.ariaCurrent = tab.getAttribute('href') === `#/${section}` ? 'page' : null;
+  }
+}

@@ -1,0 +1,38 @@
+// The health of the node and of its validators, as the overview and the screen of the nodes show it.
+import { badge, el, note } from './elements.js';
+import { blockLink, time } from './formats.js';
+import { findText, phrase, t } from './texts.js';
+
+/** @import { Status, ValidatorStatus } from './session.js' */
+
+/** @param {string} text of the node, which speaks English */
+function forOperator(text) {
+  return el('p', el('small', t('health.forOperator')), el('span', { lang: 'en' }, text));
+}
+
+/**
+ * Says whether the ledger works, and else what to do.
+ * @param {Status} status
+ */
+export function healthNote({ health, warnings, head }) {
+  const lastBlock = el('p', phrase('health.lastBlock', { block: blockLink(head.height), time: time(head.timestamp) }));
+  if (!health.ready) {
+    const advice = findText(`health.${health.state}`) ?? t('health.tellOperator');
+    return note('bad', el('h2', t('health.waits')), el('p', advice), lastBlock, forOperator(health.detail));
+  }
+  if (warnings.length > 0) {
+    return note('warn', el('h2', t('health.attention')), lastBlock, warnings.map(forOperator));
+  }
+  return note('good', el('h2', t('health.works')), lastBlock);
+}
+
+/** @param {ValidatorStatus} validator */
+export function presenceBadge({ online }) {
+  return online ? badge('good', t('health.online')) : badge('bad', t('health.offline'));
+}
+
+/** @param {Status} status */
+export function quorumSentence({ validators, quorum }) {
+  const online = validators.filter((validator) => validator.online).length;
+  return el('p.soft', phrase('health.quorum', { online, validators: validators.length, needed: quorum }));
+}

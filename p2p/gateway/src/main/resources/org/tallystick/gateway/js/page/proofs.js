@@ -1,0 +1,67 @@
+// Lets the reader check a proof in the browser, and shows what it proves.
+import { LedgerError } from '../../tallystick.js';
+import { actionButton, download, output, recoverySentence } from './actions.js';
+import { card, el, link, note, quotedNames } from './elements.js';
+import { number, time } from './formats.js';
+import { session } from './session.js';
+import { phrase, t } from './texts.js';
+
+/** @import { Proof } from '../../tallystick.js' */
+/** @import { Child } from './elements.js' */
+
+/**
+ * @param {unknown} first
+ * @param {unknown} second
+ */
+export function isSameJson(first, second) {
+  return JSON.stringify(first) === JSON.stringify(second);
+}
+
+/** @param {Proof} proof */
+function finalitySentence({ height, time: instant, signers, validators }) {
+  const block = { height: number(height), time: time(instant) };
+  return el('p', phrase('proof.block', { ...block, signers: quotedNames(signers), count: signers.length, validators }));
+}
+
+function trustSentence() {
+  const anchor = t(session.client.trust.checkpoint ? 'proof.restsOnCheckpoint' : 'proof.restsOnGenesis');
+  return el('p', el('small', `${t('proof.ledger')} ${anchor} `, link('trust', t('trust.title'))));
+}
+
+/**
+ * What a proof shows, from the proof alone. The proof of a call without effect does not look like a success.
+ * @param {Proof & {status?: string}} proof
+ * @param {Child[]} claim what the block holds
+ */
+export function provenNote(proof, ...claim) {
+  const hasFailed = proof.status !== undefined && proof.status !== 'SUCCEEDED';
+  return note(
+    hasFailed ? 'warn' : 'good',
+    el('strong', t(hasFailed ? 'proof.checkedFailure' : 'proof.checked')),
+    finalitySentence(proof),
+    proof.recoveries.map(recoverySentence),
+    claim,
+    trustSentence(),
+    el('button', { onclick: () => download(`block-${proof.height}.proof`, proof.file) }, t('proof.download')),
+  );
+}
+
+/**
+ * A card whose button checks a proof, and that the screen shows the same as the proof.
+ * @template {Proof} Proven
+ * @param {Record<string, unknown>} shown the values on the screen, under the names that the proof has for them
+ * @param {() => Promise<Proven>} prove
+ * @param {(proof: Proven) => Child} [describe]
+ */
+export function proofCard(shown, prove, describe = () => null) {
+  const result = output();
+  const checkButton = actionButton(t('proof.check'), result, async () => {
+    const proof = await prove();
+    const difference = Object.keys(shown).find((name) => !isSameJson(shown[name], Reflect.get(proof, name)));
+    if (difference) {
+      throw new LedgerError('BAD_PROOF', `the proof differs from this page in: ${difference}`);
+    }
+    return provenNote(proof, describe(proof));
+  });
+  return card(t('proof.title'), el('p', t('proof.checkHint')), checkButton, result);
+}

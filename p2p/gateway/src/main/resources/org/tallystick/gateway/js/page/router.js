@@ -1,0 +1,100 @@
+// Draws the screen that the address names. An address is #/SECTION/PART/PART?PARAMETERS.
+import { LedgerError } from '../../tallystick.js';
+import { el, fill } from './elements.js';
+import { ledgerName, main, markCurrentTab } from './frame.js';
+import { accountScreen } from './screens/account.js';
+import { blockScreen } from './screens/block.js';
+import { blocksScreen } from './screens/blocks.js';
+import { contractScreen } from './screens/contract.js';
+import { contractsScreen } from './screens/contracts.js';
+import { governanceScreen } from './screens/governance.js';
+import { keyScreen } from './screens/key.js';
+import { myDataScreen } from './screens/my-data.js';
+import { nodesScreen } from './screens/nodes.js';
+import { obstacleScreen } from './screens/obstacle.js';
+import { overviewScreen } from './screens/overview.js';
+import { privacyScreen } from './screens/privacy.js';
+import { rowsScreen } from './screens/rows.js';
+import { searchScreen } from './screens/search.js';
+import { transactionScreen } from './screens/transaction.js';
+import { trustScreen } from './screens/trust.js';
+
+/** @import { Child } from './elements.js' */
+
+/** @typedef {{title: Child, content: Child}} Screen */
+/** @typedef {Record<string, string | undefined>} AddressParameters those of the address, which any link can have set */
+
+/**
+ * The screens by their paths. Each gets the parameters, and then the parts of the path for which a star stands.
+ * @type {Map<string, (parameters: AddressParameters, ...parts: string[]) => Promise<Screen>>}
+ */
+const SCREENS = new Map(
+  Object.entries({
+    overview: overviewScreen,
+    blocks: blocksScreen,
+    'blocks/*': blockScreen,
+    'transactions/*': transactionScreen,
+    'accounts/*': accountScreen,
+    contracts: contractsScreen,
+    'contracts/*': contractScreen,
+    'contracts/*/*': rowsScreen,
+    governance: governanceScreen,
+    nodes: nodesScreen,
+    data: privacyScreen,
+    me: myDataScreen,
+    key: keyScreen,
+    search: searchScreen,
+    trust: trustScreen,
+  }),
+);
+
+/** Parts become pieces of the paths of signed requests, so a link must not be able to steer them elsewhere. */
+const SAFE_PART = /^\w[\w.-]*$/;
+
+/** Counts the calls of drawScreen, so that a slow screen does not replace a later one. */
+let visits = 0;
+
+/** @param {string} address with its `#/` */
+function parseAddress(address) {
+  const [path, query] = address.slice('#/'.length).split(/\?(.*)/s);
+  const [section, ...parts] = (path || 'overview').split('/');
+  return { section, parts, parameters: Object.fromEntries(new URLSearchParams(query)) };
+}
+
+/**
+ * @param {ReturnType<typeof parseAddress>} address
+ * @returns {Promise<Screen>}
+ */
+async function screenAt({ section, parts, parameters }) {
+  const screen = SCREENS.get(section + '/*'.repeat(parts.length));
+  if (!screen || !parts.every((part) => SAFE_PART.test(part))) {
+    throw new LedgerError('NOT_FOUND');
+  }
+  return screen(parameters, ...parts);
+}
+
+/**
+ * Draws the screen of the present address.
+ * @param {LedgerError | null} obstacle is explained instead, if there is one
+ */
+export async function drawScreen(obstacle) {
+  const visit = ++visits;
+  const { hash } = location;
+  const address = parseAddress(hash);
+  main.ariaBusy = 'true';
+  const screen = obstacle ? Promise.reject(obstacle) : screenAt(address);
+  const { title, content } = await screen.catch((error) => obstacleScreen(error, address.parameters));
+  if (visit !== visits) {
+    return;
+  }
+  const heading = el('h1', title);
+  fill(main, heading, content);
+  main.ariaBusy = null;
+  main.dataset.address = hash;
+  document.title = `${heading.textContent} · ${ledgerName()}`;
+  markCurrentTab(address.section);
+  if (visit > 1) {
+    main.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  }
+}

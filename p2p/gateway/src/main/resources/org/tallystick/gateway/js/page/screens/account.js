@@ -1,0 +1,96 @@
+// One account: its keys, roles and balances, and the events in which it can occur.
+import { live } from '../actions.js';
+import { columnsOf } from '../columns.js';
+import { card, commas, el, facts, lines, link } from '../elements.js';
+import { isGovernor, read, session, shownSchema } from '../session.js';
+import { phrase, t } from '../texts.js';
+import { show, title } from '../values.js';
+
+/** @import { Schema } from '../../../tallystick.js' */
+/** @import { Child } from '../elements.js' */
+/** @import { AddressParameters, Screen } from '../router.js' */
+
+/** @param {string} id */
+async function identityCard(id) {
+  /** @type {{keys?: {keys: string[], threshold: number}, organisation?: string}} */
+  const { keys: record, organisation } = await read(`accounts/${id}`);
+  const identity = facts(
+    [t('common.id'), el('code', id)],
+    [t('common.organisation'), organisation || null],
+    [t('account.governor'), isGovernor(id) ? t('common.yes') : null],
+    [t('account.keys'), record ? lines(record.keys.map((key) => el('code', key))) : t('account.firstKey')],
+    [t('account.threshold'), record?.threshold],
+  );
+  return card(null, identity);
+}
+
+/** @param {{key: {role: string, scope: string}, value: {upTo: string, until: string}}} row */
+function roleLine({ key, value }) {
+  return phrase('account.role', {
+    role: el('strong', key.role),
+    scope: key.scope || t('common.everywhere'),
+    limit: show(null, { type: 'amount' }, value.upTo),
+    end: show(null, { type: 'instant' }, value.until),
+  });
+}
+
+/** @param {{key: {asset: string}, value: string}} row */
+function balanceLine({ key, value }) {
+  return [show(null, { type: 'amount' }, value), ' ', show(null, { type: 'hash' }, key.asset)];
+}
+
+/**
+ * The rows of an account in a table of a built-in contract; nothing if the ledger lacks that contract.
+ * @param {string} id
+ * @param {{heading: string, contract: string, table: string, line: (row: any) => Child}} source
+ */
+async function rowsCard(id, { heading, contract, table, line }) {
+  if (!shownSchema(contract)) {
+    return null;
+  }
+  const rowLines = async () => {
+    const { rows } = await read(`contracts/${contract}/rows/${table}`, { where: `key.account:eq:${id}` });
+    return lines(rows.map(line));
+  };
+  return card(heading, await live(rowLines));
+}
+
+/**
+ * A link for each field of a contract's events that holds an account.
+ * @param {Schema} schema
+ * @param {string} id
+ */
+function eventLinks(schema, id) {
+  return schema.events.flatMap((event) =>
+    columnsOf(schema, event)
+      .filter((column) => column.type.type === 'account')
+      .map((column) => {
+        const path = `contracts/${schema.contract}/${event}?where=${column.path}:eq:${id}`;
+        return link(path, `${title(schema, event)} (${column.name.toLowerCase()})`);
+      }),
+  );
+}
+
+/** @param {string} id */
+function eventsCard(id) {
+  const linksByContract = [...session.client.contracts.values()].map((schema) => {
+    const links = eventLinks(schema, id);
+    return [schema.contract, links.length > 0 ? commas(links) : null];
+  });
+  return card(t('account.findIn'), facts(...linksByContract));
+}
+
+/**
+ * @param {AddressParameters} _parameters
+ * @param {string} id
+ * @returns {Promise<Screen>}
+ */
+export async function accountScreen(_parameters, id) {
+  const content = [
+    await identityCard(id),
+    await rowsCard(id, { heading: t('account.roles'), contract: 'access', table: 'holders', line: roleLine }),
+    await rowsCard(id, { heading: t('account.balances'), contract: 'token', table: 'balances', line: balanceLine }),
+    eventsCard(id),
+  ];
+  return { title: session.names.get(id) ?? t('common.account'), content };
+}

@@ -1,0 +1,52 @@
+// One contract: links to its tables and events, and a form for each call and query.
+import { card, disclosure, el, lines, link } from '../elements.js';
+import { callForm, queryForm } from '../forms.js';
+import { session } from '../session.js';
+import { t } from '../texts.js';
+import { title } from '../values.js';
+import { contractSummary } from './contracts.js';
+
+/** @import { Schema } from '../../../tallystick.js' */
+/** @import { AddressParameters, Screen } from '../router.js' */
+
+/**
+ * @param {string} heading
+ * @param {Schema} schema
+ * @param {string[]} names of tables or events
+ */
+function linksCard(heading, schema, names) {
+  return card(heading, lines(names.map((name) => link(`contracts/${schema.contract}/${name}`, title(schema, name)))));
+}
+
+/**
+ * @param {string} heading
+ * @param {Schema} schema
+ * @param {Schema['calls']} operations calls or queries
+ * @param {typeof queryForm} formOf
+ */
+function formsCard(heading, schema, operations, formOf) {
+  const forms = operations.map((operation) => disclosure(title(schema, operation.name), formOf(schema, operation)));
+  return forms.length > 0 && card(heading, forms);
+}
+
+/**
+ * @param {AddressParameters} _parameters
+ * @param {string} contract
+ * @returns {Promise<Screen>}
+ */
+export async function contractScreen(_parameters, contract) {
+  const schema = await session.client.schema(contract); // the forms sign, so the schema must be a trusted one
+  const tables = schema.tables.map(({ name }) => name);
+  const lists = [
+    linksCard(t('contract.tables'), schema, tables),
+    linksCard(t('contract.events'), schema, schema.events),
+  ];
+  const forms = [
+    formsCard(t('contract.calls'), schema, schema.calls, callForm),
+    formsCard(t('contract.queries'), schema, schema.queries, queryForm),
+  ];
+  return {
+    title: `${t('common.contract')} ${contract}`,
+    content: [card(null, await contractSummary(contract)), el('div.columns', el('div', lists), el('div', forms))],
+  };
+}

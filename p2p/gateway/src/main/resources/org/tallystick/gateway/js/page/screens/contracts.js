@@ -1,0 +1,87 @@
+// All contracts, each with its version and its stops. Those of the application come before the built-in ones.
+import { live } from '../actions.js';
+import { badge, card, el, link } from '../elements.js';
+import { number, time } from '../formats.js';
+import { session, shownSchema } from '../session.js';
+import { findText, phrase, t } from '../texts.js';
+import { title } from '../values.js';
+
+/** @import { LedgerError } from '../../../tallystick.js' */
+/** @import { Screen } from '../router.js' */
+
+/**
+ * @param {string} contract
+ * @returns {string | undefined} undefined for a contract that is not built in
+ */
+function descriptionOf(contract) {
+  return findText(`about.${contract}`);
+}
+
+/**
+ * Asks whether a call may run. The query reverts with the stop that is in force.
+ * @param {string} contract
+ * @param {string} call empty for all calls
+ * @returns {Promise<HTMLElement | null>} null if the call is not stopped
+ */
+async function stopSentence(contract, call) {
+  try {
+    await session.client.query('access', 'RequireRunning', { contract, call, at: session.status.health.time });
+    return null;
+  } catch (error) {
+    const { revert } = /** @type {LedgerError} */ (error);
+    if (!revert) {
+      throw error;
+    }
+    const stop = {
+      call: title(null, call) || t('contracts.allCalls'),
+      time: time(revert.value.until),
+      reason: el('bdi', revert.value.reason),
+    };
+    return el('p', phrase('contracts.stoppedUntil', stop));
+  }
+}
+
+/**
+ * A request for a stop is not yet a stop, so each call that has one is asked about.
+ * @param {string} contract
+ */
+async function stopsInForce(contract) {
+  /** @type {{halt: {call: string}}[]} */
+  const requests = shownSchema('access') ? await session.client.query('access', 'StopRequestsFor', { contract }) : [];
+  const calls = new Set(requests.map(({ halt }) => halt.call));
+  const sentences = await Promise.all([...calls].map((call) => stopSentence(contract, call)));
+  return sentences.filter(Boolean);
+}
+
+/**
+ * A live region with the purpose, the version and the stops of a contract.
+ * @param {string} contract
+ */
+export function contractSummary(contract) {
+  return live(async () => {
+    const stops = await stopsInForce(contract);
+    const version = el('span.soft', phrase('contracts.version', { version: shownSchema(contract)?.version }));
+    const state = stops.length > 0 ? badge('bad', t('contracts.stopped')) : badge('good', t('contracts.running'));
+    const coming = session.versions?.coming.find(({ name }) => name === contract);
+    return [
+      el('p', descriptionOf(contract) ?? t('contracts.ofApplication')),
+      el('div.row', version, state),
+      stops,
+      coming && el('p', phrase('contracts.coming', { version: coming.version, height: number(coming.height) })),
+    ];
+  });
+}
+
+/** @param {string} contract */
+async function contractCard(contract) {
+  return card(link(`contracts/${contract}`, contract), await contractSummary(contract));
+}
+
+/** @returns {Promise<Screen>} */
+export async function contractsScreen() {
+  const names = [...session.client.contracts.keys()];
+  const ofApplication = names.filter((name) => !descriptionOf(name));
+  const builtIn = names.filter((name) => descriptionOf(name));
+  const cards = await Promise.all([...ofApplication, ...builtIn].map(contractCard));
+  return { title: t('contracts.title'), content: el('div.tiles', cards) };
+}

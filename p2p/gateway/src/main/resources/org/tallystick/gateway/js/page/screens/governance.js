@@ -1,0 +1,210 @@
+// The governors and their open proposals, on which a governor can vote.
+import { LedgerError, decodeCall, fromHex } from '../../../tallystick.js';
+import { language } from '../../../words.js';
+import { actionButton, live, output, refresh, secondaryButton } from '../actions.js';
+import { card, disclosure, el, facts, lines, link, note } from '../elements.js';
+import { UNLIMITED, duration, number, time } from '../formats.js';
+import { send } from '../forms.js';
+import { isSameJson } from '../proofs.js';
+import { isGovernor, read, session, shownSchema } from '../session.js';
+import { phrase, t } from '../texts.js';
+import { ABSENT, accountLink, accountLinks, fields, sentence } from '../values.js';
+
+/** @import { ContractRecord } from '../../../tallystick.js' */
+/** @import { Child } from '../elements.js' */
+/** @import { Screen } from '../router.js' */
+
+/** @typedef {{contract: string, call: string}} EncodedCall */
+
+/**
+ * @typedef {object} OpenProposal
+ * @property {string} id that of the transaction which made it
+ * @property {{calls: EncodedCall[], reason: string, validUntil: string, atHeight: string}} proposal
+ * @property {string[]} approvals accounts, of which the first is the proposer
+ * @property {string[]} objections accounts
+ * @property {string} [runsFrom] the end of its delay, once it is approved
+ */
+
+/**
+ * What a proposal would do if it ran now.
+ * @typedef {object} Preview
+ * @property {string} [obstacle] why it cannot run
+ * @property {string[]} warnings
+ * @property {{path: string, before?: string, after?: string}[]} changes of the state, as Java prints records
+ */
+
+/**
+ * @param {string} id
+ * @returns {Promise<Preview>}
+ */
+function readPreview(id) {
+  return read(`proposals/${id}/preview`, { language });
+}
+
+/**
+ * Decodes a call here, by a trusted schema: a governor must not depend on the gateway's reading of it.
+ * @param {EncodedCall} encoded
+ * @returns {Promise<ContractRecord>}
+ */
+async function decodeProposed({ contract, call }) {
+  try {
+    return decodeCall(await session.client.schema(contract), fromHex(call));
+  } catch {
+    return { contract, name: '', encoded: call };
+  }
+}
+
+/** @param {Preview} preview */
+function startingPointOf({ obstacle, changes }) {
+  return [obstacle, changes.map(({ path, before }) => [path, before])];
+}
+
+/**
+ * Checks that the ledger has the calls that the governor has read, and that they still apply to the same state.
+ * @param {OpenProposal} open
+ * @param {Preview} seen
+ */
+async function checkAsSeen({ id, proposal }, seen) {
+  const [proof, current] = await Promise.all([session.client.proveTransaction(id), readPreview(id)]);
+  if (!isSameJson(proof.call.value?.proposal?.calls, proposal.calls)) {
+    throw new LedgerError('BAD_PROOF', 'the proposal has other calls');
+  }
+  if (!isSameJson(startingPointOf(current), startingPointOf(seen))) {
+    throw new LedgerError('CHANGED');
+  }
+}
+
+/**
+ * @param {OpenProposal} open
+ * @param {Preview} seen
+ * @param {HTMLElement} result
+ */
+function voteButtons(open, seen, result) {
+  /** @param {'Approve' | 'Retract' | 'Oppose' | 'Execute'} call */
+  const vote = async (call) => {
+    result.focus(); // a region that has the focus is not refreshed
+    try {
+      if (call === 'Approve') {
+        await checkAsSeen(open, seen);
+      }
+      return await send('governance', call, { proposer, proposal: open.id });
+    } finally {
+      await refresh();
+    }
+  };
+  const [proposer] = open.approvals;
+  const { account } = session.client;
+  const mayOppose = account !== proposer && !open.objections.includes(account);
+  const mayExecute = open.runsFrom != null && !isDelayed(open);
+  return el(
+    'div.row',
+    { 'data-proposal': open.id }, // so that a refresh replaces the buttons of another proposal that looks the same
+    open.approvals.includes(account)
+      ? secondaryButton(t('proposal.retract'), result, () => vote('Retract'))
+      : actionButton(t('proposal.approve'), result, () => vote('Approve')),
+    mayOppose && secondaryButton(t('proposal.oppose'), result, () => vote('Oppose')),
+    mayExecute && actionButton(t('proposal.execute'), result, () => vote('Execute')),
+  );
+}
+
+/** @param {OpenProposal} open */
+function isDelayed({ runsFrom }) {
+  return runsFrom != null && Date.parse(runsFrom) > Date.parse(session.status.health.time);
+}
+
+/**
+ * A key or value of the state, with shorter ids and without the names of Java's records.
+ * @param {string | undefined} text
+ */
+function stateText(text) {
+  if (text == null) {
+    return ABSENT;
+  }
+  const tidy = text
+    .replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1…')
+    .replaceAll(UNLIMITED, t('common.unlimited'))
+    .replaceAll('Optional.empty', ABSENT)
+    .replace(/\b[A-Z]\w*\[/g, '[');
+  return el('code', tidy);
+}
+
+/** @param {Preview} preview */
+function changesDisclosure({ changes }) {
+  const items = changes.map(({ path, before, after }) => [
+    stateText(path),
+    facts([t('proposal.before'), stateText(before)], [t('proposal.after'), stateText(after)]),
+  ]);
+  return items.length > 0 && disclosure(t('proposal.changes'), lines(items));
+}
+
+/**
+ * @param {OpenProposal} open
+ * @param {number} threshold
+ * @returns {Child}
+ */
+function votesSoFar(open, threshold) {
+  const { approvals, objections, proposal, runsFrom = '' } = open;
+  const tally = { governors: accountLinks(approvals), count: approvals.length, threshold };
+  return [
+    el('p', phrase('proposal.approvals', { ...tally, time: time(proposal.validUntil) })),
+    objections.length > 0 && el('p', phrase('proposal.opposedBy', { governors: accountLinks(objections) })),
+    isDelayed(open) && note('warn', phrase('proposal.delayedUntil', { time: time(runsFrom) })),
+  ];
+}
+
+/**
+ * @param {OpenProposal} open
+ * @param {number} threshold
+ * @param {HTMLElement} result
+ */
+async function proposalCard(open, threshold, result) {
+  const { reason, atHeight } = open.proposal;
+  const preview = await readPreview(open.id);
+  const calls = await Promise.all(open.proposal.calls.map(decodeProposed));
+  return card(
+    phrase('proposal.title', { proposer: accountLink(open.approvals[0]) }),
+    calls.map((call) => el('div.lead', sentence(call, { whole: true }))),
+    reason && el('p', el('q', el('bdi', reason))),
+    Number(atHeight) > 0 && el('p', phrase('proposal.fromBlock', { height: number(atHeight) })),
+    preview.obstacle && note('bad', phrase('proposal.obstacle', { obstacle: preview.obstacle })),
+    preview.warnings.map((warning) => note('warn', el('span', { lang: 'en' }, warning))),
+    disclosure(t('common.details'), lines(calls.map(fields))),
+    changesDisclosure(preview),
+    votesSoFar(open, threshold),
+    isGovernor() && voteButtons(open, preview, result),
+  );
+}
+
+/** @param {{governors: {account: string}[], threshold: number, delayMs: string}} rules */
+function governorsCard({ governors, threshold, delayMs }) {
+  return card(
+    t('common.governors'),
+    lines(governors.map(({ account }) => accountLink(account))),
+    el('p.soft', phrase('governance.threshold', { threshold })),
+    Number(delayMs) > 0 && el('p.soft', phrase('governance.delay', { duration: duration(delayMs) })),
+  );
+}
+
+function noProposalsCard() {
+  const advice = phrase('governance.howToPropose', { link: link('contracts', t('contracts.title')) });
+  return card(t('governance.noProposals'), el('p', advice));
+}
+
+/** @param {HTMLElement} result */
+async function governorsAndProposals(result) {
+  const { governance, open } = await session.client.query('governance', 'Status');
+  const cards = await Promise.all(
+    open.map((/** @type {OpenProposal} */ proposal) => proposalCard(proposal, governance.threshold, result)),
+  );
+  return el('div.columns', governorsCard(governance), el('div', cards.length > 0 ? cards : noProposalsCard()));
+}
+
+/** @returns {Promise<Screen>} */
+export async function governanceScreen() {
+  const title = t('governance.title');
+  if (!shownSchema('governance')) {
+    return { title, content: card(null, t('governance.ungoverned')) };
+  }
+  const result = output();
+  return { title, content: [result, await live(() => governorsAndProposals(result))] };
+}

@@ -1,0 +1,74 @@
+// The key that this browser keeps: shows it, or makes or reads one.
+import { Key } from '../../../tallystick.js';
+import { actionButton, download, output, secondaryButton } from '../actions.js';
+import { card, el, facts, link } from '../elements.js';
+import { reconnect, session } from '../session.js';
+import { t } from '../texts.js';
+
+/** @import { Screen } from '../router.js' */
+
+/** @param {Key} key */
+function ownKeyCard(key) {
+  const identity = facts(
+    [t('common.name'), session.names.get(key.account)],
+    [t('common.account'), link(`accounts/${key.account}`, el('code', key.account))],
+    [t('key.publicKey'), el('code', key.publicKey)],
+  );
+  const result = output();
+  const forgetButton = secondaryButton(t('key.forget'), result, async () => {
+    if (confirm(t('key.confirmForget'))) {
+      await Key.forget();
+      reconnect();
+    }
+  });
+  return card(null, el('p', t('key.hint')), identity, el('p', forgetButton), result);
+}
+
+/**
+ * Keeps a key in a form that cannot be exported, and signs in with it.
+ * @param {string} pem
+ * @param {string} [account] if it is not the one that began with the key
+ */
+async function useKey(pem, account) {
+  const key = await Key.fromPem(pem);
+  await Key.from({ ...key, account: account || key.account }).save();
+  reconnect();
+}
+
+/** @param {HTMLElement} result */
+function newKeyCard(result) {
+  const makeButton = actionButton(t('key.make'), result, async () => {
+    const key = await Key.generate({ exportable: true });
+    const pem = await key.toPem();
+    download('tallystick-key.pem', pem);
+    await useKey(pem);
+  });
+  return card(t('key.newKey'), el('p', t('key.copyHint')), makeButton);
+}
+
+/** @param {HTMLElement} result */
+function keyFileCard(result) {
+  const file = el('input', { type: 'file', required: true });
+  const account = el('input', { pattern: '[0-9a-f]{64}' });
+  const useButton = secondaryButton(t('key.use'), result, async () => {
+    const [chosen] = file.files ?? [];
+    await useKey(await chosen.text(), account.value);
+  });
+  const form = el(
+    'form',
+    el('label', t('key.file'), file),
+    el('label', t('common.account'), el('small', t('key.otherAccount')), account),
+    useButton,
+  );
+  return card(t('key.haveKey'), form);
+}
+
+/** @returns {Promise<Screen>} */
+export async function keyScreen() {
+  if (session.key) {
+    return { title: t('key.title'), content: ownKeyCard(session.key) };
+  }
+  const result = output();
+  const content = [el('p', t('key.hint')), result, el('div.columns', newKeyCard(result), keyFileCard(result))];
+  return { title: t('key.title'), content };
+}

@@ -1,0 +1,167 @@
+// The rows of a table, or the events of one kind: filtered, sorted and in pages.
+import { live, output, secondaryButton } from '../actions.js';
+import { cellOf, columnsOf } from '../columns.js';
+import { choice, control, dependentControl } from '../controls.js';
+import { card, el, facts, link, table } from '../elements.js';
+import { number } from '../formats.js';
+import { provenNote } from '../proofs.js';
+import { read, session, shownSchema } from '../session.js';
+import { phrase, t } from '../texts.js';
+import { detailsLink, show, title } from '../values.js';
+
+/** @import { Schema } from '../../../tallystick.js' */
+/** @import { RowPage } from '../../client/client.js' */
+/** @import { Column } from '../columns.js' */
+/** @import { AddressParameters, Screen } from '../router.js' */
+
+/**
+ * What the parts of this screen share.
+ * @typedef {object} Listing
+ * @property {Schema} schema
+ * @property {string} name of the table or event
+ * @property {Column[]} columns
+ * @property {AddressParameters} parameters `where`, `order` and `after`, as the gateway takes them
+ * @property {HTMLElement} result where the buttons show theirs
+ */
+
+/** @typedef {'eq' | 'ge' | 'le'} Comparison */
+
+/** @type {Comparison[]} */
+const COMPARISONS = ['eq', 'ge', 'le'];
+const PAGE_SIZE = 20;
+const NEWEST_FIRST = '-';
+
+/**
+ * The path of this screen's first page, with some parameters changed.
+ * @param {Listing} listing
+ * @param {AddressParameters} changes an empty one removes the parameter
+ */
+function pathWith({ schema, name, parameters }, changes) {
+  const query = new URLSearchParams();
+  for (const [parameter, value] of Object.entries({ where: parameters.where, order: parameters.order, ...changes })) {
+    if (value) {
+      query.set(parameter, value);
+    }
+  }
+  return `contracts/${schema.contract}/${name}?${query}`;
+}
+
+/**
+ * The condition of the parameter `where`, if it is one that the form can make.
+ * @param {Listing} listing
+ */
+function conditionOf({ columns, parameters }) {
+  const [, path, comparison, value] = /^(.*?):(eq|ge|le):(.*)$/s.exec(parameters.where ?? '') ?? [];
+  const column = columns.find((candidate) => candidate.path === path);
+  return column && { column, comparison: /** @type {Comparison} */ (comparison), value };
+}
+
+/** @param {Listing} listing */
+function filterForm(listing) {
+  const comparable = listing.columns.filter((column) => column.type.type !== 'list');
+  if (comparable.length === 0) {
+    return null;
+  }
+  const condition = conditionOf(listing);
+  const fieldOptions = comparable.map(({ path, name }) => [path, name]);
+  const field = choice(t('rows.field'), fieldOptions, condition?.column.path);
+  const comparisonOptions = COMPARISONS.map((comparison) => [comparison, t(`rows.${comparison}`)]);
+  const comparison = choice(t('rows.comparison'), comparisonOptions, condition?.comparison);
+  const value = dependentControl(field, (path) => {
+    const { type } = comparable.find((column) => column.path === path) ?? comparable[0];
+    return control(listing.schema, { ...type, published: false }, t('common.value')); // a filter publishes nothing
+  });
+  const filterButton = secondaryButton(t('rows.filter'), listing.result, async () => {
+    location.hash = `#/${pathWith(listing, { where: `${field.read()}:${comparison.read()}:${value.read()}` })}`;
+  });
+  return el('form.row.filter', field.node, comparison.node, value.node, filterButton);
+}
+
+/** @param {Listing} listing */
+function conditionSentence(listing) {
+  const condition = conditionOf(listing);
+  if (!condition) {
+    return null;
+  }
+  const { column, comparison, value } = condition;
+  const shown = show(listing.schema, column.type, value === 'false' ? false : value); // as a text it would be true
+  const showAll = link(pathWith(listing, { where: '' }), t('rows.showAll'));
+  return el('p', `${column.name} ${t(`rows.${comparison}`)} `, shown, '. ', showAll);
+}
+
+/**
+ * A heading that sorts by its column, and turns the order around the second time.
+ * @param {Listing} listing
+ * @param {Column} column
+ */
+function sortingLink(listing, { path, name }) {
+  const isAscending = listing.parameters.order === path;
+  const isDescending = listing.parameters.order === `-${path}`;
+  const order = isAscending ? `-${path}` : path;
+  return link(pathWith(listing, { order }), name, isAscending && ' ↑', isDescending && ' ↓');
+}
+
+/**
+ * @param {Listing} listing
+ * @param {Schema['tables'][number]} stateTable
+ * @param {unknown} key
+ */
+function proofButton({ schema, result }, stateTable, key) {
+  return secondaryButton(t('rows.check'), result, async () => {
+    const proof = await session.client.proveRow(schema.contract, stateTable.name, key);
+    const row = facts(
+      [t('common.id'), show(schema, stateTable.key, key)],
+      [t('common.value'), show(schema, stateTable.value, proof.value)],
+    );
+    return provenNote(proof, el('p', t('proof.row')), row);
+  });
+}
+
+/**
+ * The last column has the proof of a row, or the transaction of an event.
+ * @param {Listing} listing
+ * @param {any[]} rows
+ */
+function rowsTable(listing, rows) {
+  const { schema, name, columns } = listing;
+  const stateTable = schema.tables.find((candidate) => candidate.name === name);
+  const headings = columns.map((column) => sortingLink(listing, column));
+  const cells = rows.map((row) => [
+    ...columns.map((column) => show(schema, column.type, cellOf(row, column))),
+    stateTable ? proofButton(listing, stateTable, row.key) : detailsLink(row.transaction),
+  ]);
+  return table(name, [...headings, t(stateTable ? 'proof.title' : 'common.transaction')], cells);
+}
+
+/** @param {Listing} listing */
+async function currentPage(listing) {
+  const { schema, name, parameters } = listing;
+  const { where, after, order = schema.events.includes(name) ? NEWEST_FIRST : undefined } = parameters;
+  /** @type {RowPage} */
+  const page = await read(`contracts/${schema.contract}/rows/${name}`, { where, order, after, limit: PAGE_SIZE });
+  const nextLink = page.next && link(pathWith(listing, { after: page.next }), t('common.nextPage'));
+  return [
+    page.rows.length > 0 ? rowsTable(listing, page.rows) : el('p', t('rows.none')),
+    el('p.soft', phrase('rows.asOf', { height: number(page.height) }), ' ', nextLink),
+  ];
+}
+
+/**
+ * @param {AddressParameters} parameters
+ * @param {string} contract
+ * @param {string} name of a table or an event
+ * @returns {Promise<Screen>}
+ */
+export async function rowsScreen(parameters, contract, name) {
+  const trusted = await session.client.schema(contract); // fails for an unknown contract
+  const schema = shownSchema(contract) ?? trusted;
+  const listing = { schema, name, columns: columnsOf(schema, name), parameters, result: output() };
+  const page = await live(() => currentPage(listing));
+  return {
+    title: title(schema, name),
+    content: [
+      el('p', `${t('common.contract')}: `, link(`contracts/${contract}`, contract)),
+      card(null, filterForm(listing), conditionSentence(listing), listing.result, page),
+    ],
+  };
+}

@@ -1,0 +1,80 @@
+// One transaction: what it did, its proof, and all fields of its call and events.
+import { card, disclosure, el, facts, link } from '../elements.js';
+import { blockLink, time } from '../formats.js';
+import { proofCard } from '../proofs.js';
+import { read, session, shownSchema } from '../session.js';
+import { phrase, t } from '../texts.js';
+import { accountLink, fields, show, statusBadge, story, title } from '../values.js';
+
+/** @import { FinalTransaction, Receipt } from '../../../tallystick.js' */
+/** @import { AddressParameters, Screen } from '../router.js' */
+
+/**
+ * A transaction that is pending or dropped.
+ * @param {{id: string, status: string, detail?: string}} transaction
+ */
+function unfinishedCard({ id, status, detail }) {
+  const known = facts(
+    [t('transaction.outcome'), statusBadge('warn', status)],
+    [t('common.details'), detail],
+    [t('common.id'), el('code', id)],
+  );
+  return card(null, known);
+}
+
+/** @param {Receipt} receipt */
+function answerOf({ call, result }) {
+  if (result == null) {
+    return null;
+  }
+  const schema = shownSchema(call.contract);
+  const type = schema?.calls.find(({ name }) => name === call.name)?.answer ?? { type: 'bytes' };
+  return show(schema, type, result, { whole: true });
+}
+
+/** @param {FinalTransaction} transaction */
+function outcomeCard({ id, status, receipt }) {
+  const { contract } = receipt.call;
+  const known = facts(
+    [t('transaction.outcome'), statusBadge(status === 'SUCCEEDED' ? 'good' : 'bad', status)],
+    [t('common.time'), time(receipt.time)],
+    [t('transaction.sender'), accountLink(receipt.sender, { whole: true })],
+    [t('common.contract'), link(`contracts/${contract}`, contract)],
+    [t('common.answer'), answerOf(receipt)],
+    [t('common.block'), blockLink(receipt.height)],
+    [t('common.id'), el('code', id)],
+  );
+  return card(null, el('div.lead', story(status, receipt)), known);
+}
+
+/** @param {FinalTransaction} transaction */
+function transactionProofCard({ id, status, receipt }) {
+  const { sender, call, events, revert, height } = receipt;
+  return proofCard(
+    { status, sender, call, events, revert, height, time: receipt.time },
+    () => session.client.proveTransaction(id),
+    (proof) => el('div', phrase('proof.transaction', { story: story(proof.status, proof) })),
+  );
+}
+
+/** @param {Receipt} receipt */
+function detailsCard({ call, events }) {
+  return card(
+    t('common.details'),
+    disclosure(phrase('transaction.call', { name: title(null, call.name) }), fields(call)),
+    events.map((event) => disclosure(phrase('transaction.event', { name: title(null, event.name) }), fields(event))),
+  );
+}
+
+/**
+ * @param {AddressParameters} _parameters
+ * @param {string} id
+ * @returns {Promise<Screen>}
+ */
+export async function transactionScreen(_parameters, id) {
+  const transaction = { ...(await read(`transactions/${id}`)), id }; // the id that was asked for is the one to prove
+  const content = transaction.receipt
+    ? [outcomeCard(transaction), transactionProofCard(transaction), detailsCard(transaction.receipt)]
+    : unfinishedCard(transaction);
+  return { title: t('common.transaction'), content };
+}

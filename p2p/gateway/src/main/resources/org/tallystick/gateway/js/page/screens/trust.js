@@ -1,0 +1,115 @@
+// What this browser trusts when it checks proofs: the genesis or a checkpoint, and the recoveries that its user accepted.
+import { LedgerError, readCheckpoint } from '../../../tallystick.js';
+import { sha256 } from '../../client/bytes.js';
+import { actionButton, idField, output, secondaryButton } from '../actions.js';
+import { card, el, facts, lines, quotedNames } from '../elements.js';
+import { number } from '../formats.js';
+import {
+  acceptedRecoveries,
+  forgetCheckpoint,
+  forgetRecoveries,
+  reconnect,
+  session,
+  storeCheckpoint,
+} from '../session.js';
+import { t } from '../texts.js';
+
+/** @import { Config } from '../../../tallystick.js' */
+/** @import { Screen } from '../router.js' */
+
+/**
+ * Reads a checkpoint of this ledger. Its `id` is the hash of the whole file, as `tallystick checkpoint` prints it.
+ * @param {Uint8Array} bytes
+ */
+async function readOwnCheckpoint(bytes) {
+  let checkpoint;
+  try {
+    checkpoint = readCheckpoint(bytes);
+  } catch (cause) {
+    throw new LedgerError('BAD_CHECKPOINT', /** @type {Error} */ (cause).message, { cause });
+  }
+  if (checkpoint.chainId !== session.client.chainId) {
+    throw new LedgerError('BAD_CHECKPOINT', `it is of the ledger ${checkpoint.chainId}`);
+  }
+  return { ...checkpoint, id: await sha256(bytes) };
+}
+
+/** @param {{name: string}[]} members */
+function sortedNames(members) {
+  return members.length > 0 ? quotedNames(members.map(({ name }) => name).sort()) : null;
+}
+
+/** @param {Config} config */
+function configFacts({ epoch, validators, governors }) {
+  return [
+    [t('trust.epoch'), number(epoch)],
+    [t('common.validators'), sortedNames(validators)],
+    [t('common.governors'), sortedNames(governors)],
+  ];
+}
+
+/**
+ * A button that withdraws some trust, and the place for its problem.
+ * @param {string} text
+ * @param {() => void} forget
+ */
+function forgetButton(text, forget) {
+  const result = output();
+  const button = secondaryButton(text, result, async () => {
+    forget();
+    reconnect();
+  });
+  return [el('p', button), result];
+}
+
+async function anchorCard() {
+  const { genesis, trust } = session.client;
+  if (!trust.checkpoint) {
+    return card(t('trust.fromGenesis'), el('p', t('trust.genesisHint')), facts(...configFacts(genesis.config)));
+  }
+  const { id, height, config } = await readOwnCheckpoint(trust.checkpoint);
+  return card(
+    t('trust.fromCheckpoint'),
+    el('p', t('trust.checkpointHint')),
+    facts([t('common.id'), el('code', id)], [t('common.block'), number(height)], ...configFacts(config)),
+    forgetButton(t('trust.forgetCheckpoint'), forgetCheckpoint),
+  );
+}
+
+/** Asks for the id as well: a file that came with a forged proof must not be enough. */
+function newCheckpointCard() {
+  const file = el('input', { type: 'file', required: true });
+  const id = idField();
+  const result = output();
+  const useButton = actionButton(t('trust.useCheckpoint'), result, async () => {
+    const [chosen] = file.files ?? [];
+    const bytes = new Uint8Array(await chosen.arrayBuffer());
+    const checkpoint = await readOwnCheckpoint(bytes);
+    if (checkpoint.id !== id.value.trim().toLowerCase()) {
+      throw new LedgerError('BAD_CHECKPOINT', 'the file has another id');
+    }
+    storeCheckpoint(bytes);
+    reconnect();
+  });
+  const form = el(
+    'form',
+    el('label', t('trust.checkpointFile'), file),
+    el('label', t('trust.checkpointId'), id),
+    useButton,
+  );
+  return card(t('trust.newCheckpoint'), el('p', t('trust.askCheckpoint')), form, result);
+}
+
+function recoveriesCard() {
+  const ids = acceptedRecoveries().map((id) => el('code', id));
+  if (ids.length === 0) {
+    return null;
+  }
+  return card(t('trust.acceptedRecoveries'), lines(ids), forgetButton(t('trust.forgetRecoveries'), forgetRecoveries));
+}
+
+/** @returns {Promise<Screen>} */
+export async function trustScreen() {
+  const content = [el('div.halves', await anchorCard(), newCheckpointCard()), recoveriesCard()];
+  return { title: t('trust.title'), content };
+}

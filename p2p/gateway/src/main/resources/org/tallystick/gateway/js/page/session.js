@@ -1,0 +1,207 @@
+// What the page knows of the ledger, and what this browser remembers between visits.
+import { LedgerError, contractAccount, fromHex, toHex } from '../../tallystick.js';
+import { t } from './texts.js';
+
+/** @import { Client, Key, Trust } from '../../tallystick.js' */
+/** @import { QueryParameters } from '../client/connection.js' */
+
+/** @typedef {{name: string, online: boolean, proposed: string, signed: string}} ValidatorStatus */
+/** @typedef {{name?: string, node: string, address: string}} Peer */
+
+/**
+ * What an organisation has used of its quota, in bytes.
+ * @typedef {{organisation: string, bytesUsed: string, bytesPerDay: string, stateUsed: string, stateBytes: string}} Quota
+ */
+
+/**
+ * The answer of `GET /v1/status`.
+ * @typedef {object} Status
+ * @property {string} node its id
+ * @property {{ready: boolean, state: string, detail: string, time: string}} health
+ * @property {string[]} warnings
+ * @property {{height: string, timestamp: string}} head
+ * @property {string} epoch
+ * @property {ValidatorStatus[]} validators
+ * @property {number} quorum
+ * @property {{name: string, account: string}[]} governors
+ * @property {Peer[]} peers
+ * @property {Quota[]} quotas
+ * @property {string} pending the number of waiting transactions
+ * @property {string} storeBytes
+ * @property {string} [projectionLag] the number of blocks that are not yet in the lists
+ */
+
+/**
+ * Screens are drawn only when `client` and `status` are there. The pages of an application set `client` themselves.
+ * @typedef {object} Session
+ * @property {Client} client
+ * @property {Key} [key] this browser's
+ * @property {Status} status
+ * @property {{coming: {name: string, version: number, height: string}[]} | null} [versions] of the contracts
+ * @property {string} governorsAccount under which the governors act together
+ * @property {Map<string, string>} names by the id of an account
+ * @property {Map<string, string>} assets their names by their ids
+ */
+
+export const session = /** @type {Session} */ ({ names: new Map(), assets: new Map() });
+
+/** The address of the gateway, with its path prefix. */
+export const GATEWAY = new URL('../..', import.meta.url);
+
+/** The key in `localStorage` of the ledger's id. It has the path, since one host can serve several ledgers. */
+const KNOWN_LEDGER = `chainId ${GATEWAY.pathname}`;
+
+const ISSUER_ID_LENGTH = 12;
+
+/** The gateway serves another ledger than at this browser's last visit. */
+export class OtherLedgerError extends LedgerError {
+  /**
+   * @param {string} known
+   * @param {string} served
+   */
+  constructor(known, served) {
+    super('WRONG_CHAIN');
+    this.known = known;
+    this.served = served;
+  }
+}
+
+/**
+ * Remembers the ledger at the first visit, and throws an OtherLedgerError for another one later.
+ * @param {string} chainId
+ */
+export function checkSameLedger(chainId) {
+  localStorage[KNOWN_LEDGER] ??= chainId;
+  if (localStorage[KNOWN_LEDGER] !== chainId) {
+    throw new OtherLedgerError(localStorage[KNOWN_LEDGER], chainId);
+  }
+}
+
+/**
+ * Expects another ledger at this address from now on.
+ * @param {string} chainId
+ */
+export function acceptLedger(chainId) {
+  localStorage[KNOWN_LEDGER] = chainId;
+}
+
+/** Makes the page connect again: with another key, or without anything that was proven under earlier trust. */
+export function reconnect() {
+  dispatchEvent(new Event('keychange'));
+}
+
+/**
+ * Reads the node's status into the session, and the schemas again if a version has changed.
+ * @param {Client} client
+ */
+export async function readStatus(client) {
+  const versionsBefore = JSON.stringify(session.versions);
+  const versions = client.contracts.has('registry') ? client.query('registry', 'AllVersions').catch(() => null) : null;
+  session.status = await client.get('/v1/status');
+  session.versions = await versions;
+  session.governorsAccount ??= await contractAccount('governance');
+
+  session.status.governors.sort((first, second) => first.name.localeCompare(second.name));
+  session.names = new Map([[session.governorsAccount, t('value.allGovernors')]]);
+  for (const { account, name } of session.status.governors) {
+    session.names.set(account, name);
+  }
+  if (versionsBefore && versionsBefore !== JSON.stringify(session.versions)) {
+    await client.refresh();
+  }
+}
+
+/**
+ * The schema that the gateway shows for a contract. It is good for showing values, not for signing.
+ * @param {string} contract
+ */
+export function shownSchema(contract) {
+  return session.client.contracts.get(contract);
+}
+
+/** @param {string} [account] by default the reader's */
+export function isGovernor(account = session.key?.account) {
+  return session.status.governors.some((governor) => governor.account === account);
+}
+
+/**
+ * Any account can issue a symbol, so the name of an asset includes its issuer.
+ * @param {string} asset its id
+ */
+export async function lookUpAsset(asset) {
+  if (session.assets.has(asset) || !shownSchema('token')) {
+    return;
+  }
+  const found = await session.client.query('token', 'AssetOf', { asset });
+  if (found) {
+    const issuer = session.names.get(found.issuer) ?? `${found.issuer.slice(0, ISSUER_ID_LENGTH)}…`;
+    session.assets.set(asset, `${found.symbol} (${t('value.issuedBy')} ${issuer})`);
+  }
+}
+
+/**
+ * Looks up all assets that some JSON names.
+ * @param {unknown} json
+ */
+export async function lookUpAssetsIn(json) {
+  const mentions = JSON.stringify(json).matchAll(/"asset":"([0-9a-f]{64})"/g);
+  const assets = new Set(Array.from(mentions, ([, asset]) => asset));
+  await Promise.all([...assets].map(lookUpAsset));
+}
+
+/**
+ * Reads from the gateway, and learns the names of the assets in the answer.
+ * @param {string} path below `/v1/`
+ * @param {QueryParameters} [parameters]
+ * @returns {Promise<any>}
+ */
+export async function read(path, parameters) {
+  const answer = await session.client.get(`/v1/${path}`, parameters);
+  await lookUpAssetsIn(answer);
+  return answer;
+}
+
+/** @param {string} chainId */
+function checkpointKey(chainId) {
+  return `checkpoint ${chainId}`;
+}
+
+/** @param {Uint8Array} checkpoint to be trusted from now on, in place of the genesis */
+export function storeCheckpoint(checkpoint) {
+  localStorage[checkpointKey(session.client.chainId)] = toHex(checkpoint);
+}
+
+export function forgetCheckpoint() {
+  localStorage.removeItem(checkpointKey(session.client.chainId));
+}
+
+/** @returns {string[]} the ids of the recoveries that the user of this browser has accepted */
+export function acceptedRecoveries() {
+  return localStorage.recoveries?.split(' ') ?? [];
+}
+
+/** @param {string} id */
+export function acceptRecovery(id) {
+  localStorage.recoveries = [...acceptedRecoveries(), id].join(' ');
+}
+
+export function forgetRecoveries() {
+  localStorage.removeItem('recoveries');
+}
+
+/**
+ * What the user of this browser trusts on a ledger. It is read at each use, so a change in one tab holds in all.
+ * @param {string} chainId
+ * @returns {Trust} for `client.trust` and `verifyProof`
+ */
+export function storedTrust(chainId) {
+  return {
+    get checkpoint() {
+      const stored = localStorage[checkpointKey(chainId)];
+      return stored ? fromHex(stored) : undefined;
+    },
+    get acceptRecoveries() {
+      return acceptedRecoveries();
+    },
+  };
+}

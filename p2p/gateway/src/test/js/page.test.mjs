@@ -1,0 +1,90 @@
+// What can be checked of the page without a browser. PageIT has the rest.
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import test from 'node:test';
+import { EN } from '#gateway/js/page/en.js';
+import { NL } from '#gateway/js/page/nl.js';
+import { builtInSchema } from './vectors.mjs';
+
+Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
+Object.defineProperty(globalThis, 'localStorage', { value: {} });
+const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
+const { byteSize, duration, quantity } = await import('#gateway/js/page/formats.js');
+const { findText, phrase } = await import('#gateway/js/page/texts.js');
+
+const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
+const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'));
+
+/** Keys that are put together from a value of the gateway or of the address. */
+const COMPUTED_KEY = /^(about\.|status\.|health\.[A-Z]|problem\.[A-Z]|rows\.(eq|ge|le)$)/;
+
+/** @param {string} file */
+function sourceOf(file) {
+  return readFileSync(new URL(file, FILES), 'utf8');
+}
+
+/**
+ * @param {Record<string, string>} texts
+ * @returns {[string, string[]][]} each key with the placeholders of its text
+ */
+function placeholdersOf(texts) {
+  return Object.entries(texts).map(([key, text]) => [key, (text.match(/\{\w+}/g) ?? []).toSorted()]);
+}
+
+test('English and Dutch have the same keys, with the same placeholders', () => {
+  assert.deepEqual(placeholdersOf(NL), placeholdersOf(EN));
+});
+
+test('each text is used, and with values exactly if it has placeholders', () => {
+  const code = MODULES.filter((file) => !/\/(en|nl)\.js$/.test(file))
+    .map(sourceOf)
+    .join('');
+  for (const [key, placeholders] of placeholdersOf(EN)) {
+    assert.ok(COMPUTED_KEY.test(key) || code.includes(`'${key}'`), `${key} is not used`);
+    assert.equal(code.includes(`phrase('${key}'`), placeholders.length > 0, key);
+  }
+});
+
+test('index.html names each module, so that the browser asks for all at once', () => {
+  const named = Array.from(sourceOf('index.html').matchAll(/"([\w/-]+\.js)"/g), ([, file]) => file);
+  const forApplicationsOnly = 'parts.js';
+  assert.deepEqual([...named, forApplicationsOnly].toSorted(), MODULES.toSorted());
+});
+
+test('a value takes the place of its name, and is not searched for placeholders itself', () => {
+  assert.equal(phrase('quotas.use', { used: '{limit}', limit: 2 }).join(''), '{limit} of 2');
+  assert.equal(findText('constructor'), undefined);
+});
+
+test('a quantity has its unit, and loses no digit', () => {
+  assert.equal(quantity({ type: 'amount', unit: 'EUR/100' }, '9007199254740993'), '€90,071,992,547,409.93');
+  assert.equal(quantity({ type: 'long', unit: 'kg/1000' }, '-1500'), '-1.500 kg');
+  assert.equal(quantity({ type: 'amount' }, '1000'), '1,000');
+  assert.equal(quantity({ type: 'int' }, 2026), '2026');
+  assert.equal(quantity({ type: 'amount' }, '9223372036854775807'), 'unlimited');
+});
+
+test('lengths of time and sizes have the unit that suits them', () => {
+  assert.deepEqual(['86400000', 5_400_000, 1_500].map(duration), ['1 day', '90 minutes', '1,500 milliseconds']);
+  assert.deepEqual([1_023, 1_536].map(byteSize), ['1,023\u00a0B', '1.5\u00a0KiB']);
+});
+
+test('a table has a column for each simple field of its key and its value, and an event also its time', () => {
+  const token = builtInSchema('token-1.json');
+  const balances = columnsOf(token, 'balances');
+  assert.deepEqual(
+    balances.map(({ name }) => name),
+    ['Asset', 'Account', 'Value'],
+  );
+  const row = { key: { asset: 'aa', account: 'bb' }, value: '5' };
+  assert.deepEqual(
+    balances.map((column) => cellOf(row, column)),
+    ['aa', 'bb', '5'],
+  );
+  assert.deepEqual(
+    columnsOf(token, 'Issued')
+      .map(({ path }) => path)
+      .slice(0, 2),
+    ['time', 'value.asset'],
+  );
+});
