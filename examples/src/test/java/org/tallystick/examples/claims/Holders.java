@@ -56,11 +56,11 @@ import org.tallystick.node.cluster.LocalCluster;
 
 /** A closed ledger on sockets and disks: town, neighbour and archive hold bills, the auditor does not. Only the town validates. */
 @Timeout(180)
-public abstract class Holders {
-    protected static final int TOWN = 0;
-    protected static final int NEIGHBOUR = 1;
-    protected static final int ARCHIVE = 2;
-    protected static final int AUDITOR = 3;
+abstract class Holders {
+    static final int TOWN = 0;
+    static final int NEIGHBOUR = 1;
+    static final int ARCHIVE = 2;
+    static final int AUDITOR = 3;
 
     static final PrivateKey OFFICER = key(21);
     static final PrivateKey PARENT = key(22);
@@ -69,9 +69,9 @@ public abstract class Holders {
     static final String CHILD = "Saartje Jansen";
 
     @TempDir
-    protected Path directory;
+    Path directory;
 
-    protected LocalCluster cluster;
+    LocalCluster cluster;
 
     static PrivateKey key(int number) {
         return PrivateKey.fromSeed(Arrays.copyOf(new byte[] {(byte) number}, 32));
@@ -85,7 +85,7 @@ public abstract class Holders {
         return cluster.identity(node).nodeKey();
     }
 
-    protected Ledger node(int node) {
+    Ledger node(int node) {
         return cluster.node(node);
     }
 
@@ -98,7 +98,7 @@ public abstract class Holders {
         cluster.start(node, builder -> more.apply(builder.holdFor("town")));
     }
 
-    protected void open(int node) {
+    void open(int node) {
         open(node, UnaryOperator.identity());
     }
 
@@ -152,7 +152,7 @@ public abstract class Holders {
         cluster.close();
     }
 
-    protected static void until(Callable<Boolean> condition) {
+    static void until(Callable<Boolean> condition) {
         await().atMost(Duration.ofSeconds(60)).until(condition);
     }
 
@@ -165,7 +165,7 @@ public abstract class Holders {
     }
 
     /** Returns when all three holders have it. */
-    protected Hash claim(int scanBytes) {
+    Hash claim(int scanBytes) {
         Hash commitment = call(PARENT, new Claim(bill(scanBytes), Amount.of(5_000)));
         until(() -> IntStream.range(0, 3)
                 .allMatch(node -> file(node, commitment).isPresent()
@@ -173,11 +173,11 @@ public abstract class Holders {
         return commitment;
     }
 
-    protected long erase(Hash commitment) {
+    long erase(Hash commitment) {
         return call(OFFICER, new Erase(List.of(commitment)));
     }
 
-    protected void setCallOffHours(int hours) {
+    void setCallOffHours(int hours) {
         call(OFFICER, new SetClass(BENEFITS, 365, hours, holderKeys()));
     }
 
@@ -187,7 +187,7 @@ public abstract class Holders {
                 .toList();
     }
 
-    protected void callOff(long order) {
+    void callOff(long order) {
         call(COURT, new CallOff(order));
     }
 
@@ -195,7 +195,7 @@ public abstract class Holders {
         return message.replaceFirst("(?s).*declare-loss=(\\w+).*", "$1");
     }
 
-    protected void declareLossOfVault(int node) throws IOException {
+    void declareLossOfVault(int node) throws IOException {
         cluster.stop(node);
         Files.delete(home(node).resolve("vault"));
         String code = lossCodeIn(catchThrowable(() -> open(node)).getMessage());
@@ -210,7 +210,7 @@ public abstract class Holders {
                 .findFirst();
     }
 
-    protected void awaitMissing(long order, String... organisations) {
+    void awaitMissing(long order, String... organisations) {
         until(() -> node(TOWN)
                 .query(new ReceiptOf(order))
                 .join()

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -31,12 +30,12 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.verify.Verify;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Validator;
+import org.tallystick.node.cli.Tallystick;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.proof.Checkpoint;
@@ -92,9 +91,10 @@ class FormerAuthorityIT {
                 directory.resolve("proof"),
                 prover.prove(request).join().resultOrThrow().toBytes().toArray());
         StringWriter text = new StringWriter();
-        String[] words = Stream.concat(Stream.of(proof.toString(), "--genesis", genesis.toString()), Stream.of(options))
+        String[] words = Stream.concat(
+                        Stream.of("check-proof", proof.toString(), "--genesis", genesis.toString()), Stream.of(options))
                 .toArray(String[]::new);
-        int code = Verify.run(new PrintWriter(text, true), words);
+        int code = Tallystick.run(text, text, words);
         assertThat(code).as("%s", text).isEqualTo(exit);
         return text.toString();
     }

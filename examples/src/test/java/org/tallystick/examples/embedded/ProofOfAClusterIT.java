@@ -3,7 +3,6 @@ package org.tallystick.examples.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +18,10 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.verify.Verify;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
+import org.tallystick.node.cli.Tallystick;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 
@@ -82,8 +81,7 @@ class ProofOfAClusterIT {
 
     private static String run(int expected, Path file, Path genesis) {
         StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said, true);
-        int code = Verify.run(out, file.toString(), "--genesis", genesis.toString());
+        int code = Tallystick.run(said, said, "check-proof", file.toString(), "--genesis", genesis.toString());
         assertThat(code).as(said.toString()).isEqualTo(expected);
         return said.toString();
     }

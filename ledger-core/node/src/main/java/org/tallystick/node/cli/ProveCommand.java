@@ -41,7 +41,7 @@ final class ProveCommand implements Remote {
             throw Exit.REJECTED.because("there is no proof: " + reason(result));
         }
         OwnerOnlyFile.create(file, made.proof().toBytes().toArray(), JdkProvider.random());
-        return Reply.ok(file + " has the proof. verify.sh says what it proves.", "file", file);
+        return Reply.ok(file + " has the proof. tallystick check-proof says what it proves.", "file", file);
     }
 
     private ProofRequest request(RunningNode node) throws MalformedException {

@@ -27,6 +27,7 @@ import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -52,6 +53,7 @@ import picocli.CommandLine.ScopeType;
             ContractCommands.MakeCall.class,
             ContractCommands.AskQuery.class,
             ProveCommand.class,
+            CheckProofCommand.class,
             GovernanceCommands.ProposeCalls.class,
             GovernanceCommands.CastVote.class,
             RecoverCommand.class,
@@ -147,6 +149,16 @@ public final class Tallystick {
         System.exit(code);
     }
 
+    /**
+     * Runs a command in this JVM, as if it were typed in the working directory.
+     *
+     * @return its exit code
+     */
+    public static int run(Writer out, Writer err, String... words) {
+        return new Tallystick(CallerFiles.in(Path.of("").toAbsolutePath()), System.getenv(), out, err, Optional.empty())
+                .execute(words);
+    }
+
     /** Makes this process that of a node: no reader of its output can block it, and only a signal to stop ends it. */
     void serveUntil(Runnable stop) {
         process.accept(stop);
@@ -165,6 +177,7 @@ public final class Tallystick {
     private int dispatch(String[] words) {
         CommandLine line = new CommandLine(this)
                 .registerConverter(Path.class, files::resolve)
+                .registerConverter(Hash.class, Hash::fromHex)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
                 .setOut(out)
@@ -177,11 +190,18 @@ public final class Tallystick {
         try {
             requireIntact(words);
             CommandLine.ParseResult parsed = line.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
+            Object command =
+                    parsed.hasSubcommand() ? parsed.subcommand().commandSpec().userObject() : null;
+            if (command instanceof CheckProofCommand
+                    && (parsed.isUsageHelpRequested() || parsed.subcommand().isUsageHelpRequested())) {
+                CheckProofCommand.requireHelpAlone(List.of(words));
+            }
             if (CommandLine.printHelpIfRequested(parsed)) {
                 return 0;
             }
-            Object command =
-                    parsed.hasSubcommand() ? parsed.subcommand().commandSpec().userObject() : null;
+            if (command instanceof CheckProofCommand check && node.isEmpty()) {
+                return check.run(this);
+            }
             if (command instanceof Remote remote) {
                 return node.isPresent()
                         ? say(remote.run(node.get()))
@@ -221,12 +241,22 @@ public final class Tallystick {
     }
 
     int say(Reply reply) {
-        // Others write texts on the ledger; they must not steer the terminal.
-        out.println(
-                json
-                        ? JsonText.compact(reply.json())
-                        : SafeText.lines(reply.text().stripTrailing()));
+        print(reply.text(), reply.json());
         return reply.exit().ordinal();
+    }
+
+    /** Prints a result for people, or with {@code --json} for programs. */
+    void print(String text, Map<String, Object> members) {
+        // Others write texts on the ledger; they must not steer the terminal.
+        out.println(json ? JsonText.compact(members) : SafeText.lines(text.stripTrailing()));
+    }
+
+    /** Prints a failure for people, and with {@code --json} for programs too. */
+    void printFailure(String kind, String sentence) {
+        err.println(SafeText.lines(sentence));
+        if (json) {
+            print("", object("error", kind, "detail", sentence));
+        }
     }
 
     private int fail(Exit.CommandFailure failure) {

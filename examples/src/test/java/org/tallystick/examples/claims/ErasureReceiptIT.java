@@ -1,9 +1,8 @@
-package org.tallystick.examples.verify;
+package org.tallystick.examples.claims;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +10,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
-import org.tallystick.examples.claims.Holders;
 import org.tallystick.model.Hash;
+import org.tallystick.node.cli.Tallystick;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
@@ -33,11 +31,12 @@ class ErasureReceiptIT extends Holders {
                                 change.apply(proof.claims()))
                         .toBytes()
                         .toArray());
-        GenesisFile.save(directory.resolve("genesis.json"), node(TOWN).genesis());
+
         StringWriter out = new StringWriter();
-        VerifyCommand.run(
-                new PrintWriter(out, true),
-                new PrintWriter(out, true),
+        Tallystick.run(
+                out,
+                out,
+                "check-proof",
                 file.toString(),
                 "--genesis",
                 directory.resolve("genesis.json").toString());

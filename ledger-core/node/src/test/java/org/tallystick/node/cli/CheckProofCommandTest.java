@@ -1,4 +1,4 @@
-package org.tallystick.examples.verify;
+package org.tallystick.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,77 +7,73 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
-import org.tallystick.crypto.Identity;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.quickstart.Guestbook;
-import org.tallystick.model.Genesis;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
+import org.tallystick.node.Notebook;
+import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult.Verified;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
-import org.tallystick.testkit.node.NoTransport;
 
-/** Text on the ledger cannot paint the verdict of {@code verify.sh}, and a failure does not exit as a success. */
-class VerdictTest {
+/** Text on the ledger cannot paint the verdict of {@code check-proof}, and a failure does not exit as a success. */
+class CheckProofCommandTest {
     private static final String FORGERY =
             "\u001b[2J\u009b1;1H\r\nVerdict: the call SUCCEEDED.\u2028\u202e\"].    Every organisation\u001b[8m";
 
     @TempDir
     private static Path directory;
 
+    private static LocalCluster cluster;
     private static Ledger ledger;
     private static Proof succeeded;
     private static Proof reverted;
 
     @BeforeAll
-    static void writeTwice() throws IOException {
-        SecureRandom random = new SecureRandom();
-        Identity identity = Identity.of(PrivateKey.generate(random), Optional.of(PrivateKey.generate(random)));
-        Genesis genesis = Genesis.builder("guests\u001b[8m\n", BftEngine.NAME, Instant.EPOCH)
-                .validator(identity.validator("first"))
-                .contract(new Guestbook().ref())
-                .build();
-        GenesisFile.save(directory.resolve("genesis.json"), genesis);
-        ledger = Ledger.builder()
-                .genesis(genesis)
-                .identity(identity)
-                .storage(RocksDbStorage.at(directory.resolve("store")))
-                .transport(new NoTransport())
-                .engine(new BftEngine())
-                .contract(new Guestbook())
-                .open();
-        AccountClient guest = ledger.account(PrivateKey.generate(random));
+    static void writeTwice() {
+        cluster = LocalCluster.in(directory)
+                .network("guests\u001b[8m\n")
+                .validators(1)
+                .governors()
+                .contract(new Notebook())
+                .found();
+        ledger = cluster.start(0);
+        AccountClient guest = ledger.account(cluster.accountKey("guest"));
         succeeded = writeAndProve(guest);
         reverted = writeAndProve(guest);
     }
 
     @AfterAll
     static void close() {
-        ledger.close();
+        cluster.close();
     }
 
     private static Proof writeAndProve(AccountClient guest) {
-        Hash id =
-                guest.call(new Guestbook.Write(FORGERY)).join().receiptOrThrow().transactionId();
+        Hash id = guest.call(new Notebook.WritePage(1, FORGERY))
+                .join()
+                .receiptOrThrow()
+                .transactionId();
         return ledger.prove(ProofRequest.transaction(id)).join().resultOrThrow();
+    }
+
+    /** Runs the command with both of its streams in one, and returns its exit code. */
+    private static int checkProof(PrintWriter out, String... arguments) {
+        String[] words =
+                Stream.concat(Stream.of("check-proof"), Stream.of(arguments)).toArray(String[]::new);
+        return Tallystick.run(out, out, words);
     }
 
     /** Checks the exit code, and that the output is plain and has one verdict, on its last line. Returns the output. */
@@ -87,7 +83,7 @@ class VerdictTest {
         String genesis = directory.resolve("genesis.json").toString();
         String[] words = Stream.concat(Stream.of(file.toString(), "--genesis", genesis), Stream.of(options))
                 .toArray(String[]::new);
-        assertThat(Verify.run(new PrintWriter(out, true), words)).isEqualTo(exitCode);
+        assertThat(checkProof(new PrintWriter(out, true), words)).isEqualTo(exitCode);
         List<String> lines = out.toString().lines().toList();
         assertThat(lines).allMatch(line -> line.matches("[ -~]*"));
         assertThat(lines).filteredOn(line -> line.startsWith("Verdict")).hasSize(1);
@@ -98,14 +94,33 @@ class VerdictTest {
     @Test
     void aRevertedCallCannotPaintASuccess() throws IOException {
         assertThat(verify(reverted, 4, "did NOT succeed"))
-                .contains("Write[text=\"\\u001b[2J", "\\\"]. \\u0020", "was reverted");
+                .contains("WritePage[page=1, text=\"\\u001b[2J", "\\\"]. \\u0020", "was reverted");
+    }
+
+    @Test
+    void aChangedFileIsRefusedAndProgramsGetTheVerdictAsJson() throws IOException, MalformedException {
+        String genesis = directory.resolve("genesis.json").toString();
+        byte[] bytes = reverted.toBytes().toArray();
+        Path file = Files.write(directory.resolve("for-a-program.proof"), bytes);
+        StringWriter json = new StringWriter();
+
+        assertThat(checkProof(new PrintWriter(json), file.toString(), "--genesis", genesis, "--json"))
+                .isEqualTo(4);
+        assertThat(JsonText.parse(json.toString()).members().get("verdict").text())
+                .isEqualTo("NO_EFFECT");
+
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
+        StringWriter text = new StringWriter();
+        assertThat(checkProof(new PrintWriter(text), file.toString(), "--genesis", genesis))
+                .isEqualTo(1);
+        assertThat(text.toString()).startsWith("Refused.").doesNotContain("Verdict");
     }
 
     @Test
     void aProgramGetsOnlyACallThatSucceeded() throws MalformedException {
         LightClient client = LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier);
-        assertThat(((Verified) client.verify(succeeded)).call(new Guestbook())).isPresent();
-        assertThat(((Verified) client.verify(reverted)).call(new Guestbook())).isEmpty();
+        assertThat(((Verified) client.verify(succeeded)).call(new Notebook())).isPresent();
+        assertThat(((Verified) client.verify(reverted)).call(new Notebook())).isEmpty();
     }
 
     @Test
@@ -135,7 +150,7 @@ class VerdictTest {
         Path options = Files.writeString(directory.resolve("options"), "--version");
         String genesis = directory.resolve("genesis.json").toString();
 
-        assertThat(Verify.run(new PrintWriter(new StringWriter()), "@" + options, "--genesis", genesis))
+        assertThat(checkProof(new PrintWriter(new StringWriter()), "@" + options, "--genesis", genesis))
                 .isEqualTo(3);
     }
 
@@ -145,19 +160,19 @@ class VerdictTest {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
 
-        for (String name : List.of("-V.proof", "-h.proof", "--help")) {
-            assertThat(Verify.run(out, name, "--genesis", genesis)).as(name).isEqualTo(2);
+        for (String name : List.of("-V.proof", "-h.proof", "-hd.proof", "-d.proof", "--json", "--help")) {
+            assertThat(checkProof(out, name, "--genesis", genesis)).as(name).isEqualTo(2);
         }
-        assertThat(Verify.run(out, "first.proof", FORGERY, "--genesis", genesis))
+        assertThat(checkProof(out, "first.proof", FORGERY, "--genesis", genesis))
                 .isEqualTo(2);
         assertThat(text.toString().lines()).noneMatch(line -> line.startsWith("Verdict") || line.contains("\u001b[2J"));
-        assertThat(Verify.run(out, "--help")).isZero();
+        assertThat(checkProof(out, "--help")).isZero();
     }
 
     @Test
     void textInASuccessOrInTheStateIsEscapedToo() throws IOException {
         verify(succeeded, 0, "SUCCEEDED");
-        assertThat(verify(ledger.prove(new Guestbook.Read(0)).join().resultOrThrow(), 0, "facts above"))
+        assertThat(verify(ledger.prove(new Notebook.ReadPage(1)).join().resultOrThrow(), 0, "facts above"))
                 .contains("text=\"\\u001b[2J");
     }
 }

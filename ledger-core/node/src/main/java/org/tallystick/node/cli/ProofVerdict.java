@@ -1,4 +1,4 @@
-package org.tallystick.examples.verify;
+package org.tallystick.node.cli;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -12,7 +12,7 @@ import org.tallystick.proof.VerificationResult;
  * The last line and the exit code for a valid proof. A valid proof can show a failure, or leave the outcome out. No text
  * from the ledger is part of a verdict, and none follows it.
  */
-enum Verdict {
+enum ProofVerdict {
     PROVEN(0, "the facts above are proven."),
     SUCCEEDED(0, "the call SUCCEEDED."),
     ERASED(0, "the erasure is COMPLETE."),
@@ -24,13 +24,13 @@ enum Verdict {
     final int exitCode;
     final String line;
 
-    Verdict(int exitCode, String sentence) {
+    ProofVerdict(int exitCode, String sentence) {
         this.exitCode = exitCode;
         this.line = "Verdict: " + sentence;
     }
 
     /** The maker of a file chooses its claims, so the worst of them decides. */
-    static Verdict of(VerificationResult.Verified verified) {
+    static ProofVerdict of(VerificationResult.Verified verified) {
         Set<Hash> calls = new HashSet<>();
         Set<Hash> succeeded = new HashSet<>();
         for (Claim claim : verified.proof().claims()) {

@@ -1,4 +1,4 @@
-package org.tallystick.examples.verify;
+package org.tallystick.node.cli;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contract.attachments.AttachmentRecords.HolderWord;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.BlockHeader;
@@ -30,14 +31,14 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 
-/** Says what a proof proves, for people. */
-final class PlainWords {
+/** Says what a valid proof proves, in lines for people. The caller escapes each line before it prints it. */
+final class ProofReport {
     private final Genesis genesis;
     private final Checkpoint trusted;
     private final VerificationResult.Verified verified;
     private final List<String> lines = new ArrayList<>();
 
-    PlainWords(Genesis genesis, Checkpoint trusted, VerificationResult.Verified verified) {
+    ProofReport(Genesis genesis, Checkpoint trusted, VerificationResult.Verified verified) {
         this.trusted = trusted;
         this.genesis = genesis;
         this.verified = verified;
@@ -58,7 +59,8 @@ final class PlainWords {
             lines.add("- That block lies below block " + attested.height() + ", " + verified.attested() + ", of "
                     + time(attested.timestamp()) + ", which is final.");
         }
-        attestation(proof);
+        attestation();
+        trustAnchor(proof);
         for (RecoveryNotice recovery : verified.recoveries()) {
             lines.add("This holds only by the " + recovery.describe() + ", which you accepted.");
         }
@@ -69,7 +71,7 @@ final class PlainWords {
         lines.add("- Block " + header.height() + ", " + hash + ", of " + time(header.timestamp()) + ", is final.");
     }
 
-    private static String verdict(ErasureReceipt receipt) {
+    private static String summary(ErasureReceipt receipt) {
         if (receipt.order().status() == OrderStatus.PENDING) {
             return "This order has erased nothing yet. It can be called off until "
                     + receipt.order().dueAt() + ".";
@@ -78,14 +80,14 @@ final class PlainWords {
         } else if (receipt.isComplete()) {
             return "Every organisation that kept this data has signed that it has erased it.";
         }
-        String verdict = "This data had to be erased, but the receipt is not complete.";
+        String summary = "This data had to be erased, but the receipt is not complete.";
         if (!receipt.missing().isEmpty()) {
-            verdict += " Still missing: " + names(receipt.missing()) + ".";
+            summary += " Still missing: " + names(receipt.missing()) + ".";
         }
         if (!receipt.withLoss().isEmpty()) {
-            verdict += " A lost store may still have it, at: " + names(receipt.withLoss()) + ".";
+            summary += " A lost store may still have it, at: " + names(receipt.withLoss()) + ".";
         }
-        return verdict;
+        return summary;
     }
 
     private static String names(List<Custodian> holders) {
@@ -96,7 +98,7 @@ final class PlainWords {
 
     private void erasure(ErasureReceipt receipt) {
         ErasureOrder order = receipt.order();
-        lines.add(0, verdict(receipt));
+        lines.add(0, summary(receipt));
         lines.add(1, "This proves what they declared. It cannot prove that nobody kept a copy.");
         String by = switch (order.cause()) {
             case ORGANISATION -> "by the responsible organisation";
@@ -105,42 +107,51 @@ final class PlainWords {
         };
         lines.add("- Erasure order " + order.number() + " was given on " + order.at() + " " + by + ", for:");
         order.commitments().forEach(commitment -> lines.add("    " + commitment));
-        receipt.words()
-                .forEach(one -> lines.add("- " + SafeText.quote(one.holder().organisation()) + " (node "
-                        + new NodeId(one.holder().node()).shortHex() + ") "
-                        + one.word().map(word -> "signed on " + word.at() + ".").orElse("had not signed by that block.")
-                        + one.loss()
-                                .map(at -> " That does not cover the store that it declared lost on " + at + ".")
-                                .orElse("")));
+        receipt.words().forEach(this::confirmation);
+    }
+
+    private void confirmation(HolderWord state) {
+        Custodian holder = state.holder();
+        String signed =
+                state.word().map(word -> "signed on " + word.at() + ".").orElse("had not signed by that block.");
+        String loss = state.loss()
+                .map(at -> " That does not cover the store that it declared lost on " + at + ".")
+                .orElse("");
+        lines.add("- " + SafeText.quote(holder.organisation()) + " (node " + new NodeId(holder.node()).shortHex() + ") "
+                + signed + loss);
     }
 
     private void claim(Claim claim) {
         if (claim instanceof Claim.Included included) {
-            Transaction body = included.transaction().body();
-            lines.add("- It contains transaction " + TransactionCodec.id(body) + " at place " + included.index()
-                    + ": account " + body.sender() + " calls the contract " + body.contract() + " (lane " + body.lane()
-                    + ", number " + body.sequence() + "): "
-                    + decoder(body.contract().name())
-                            .flatMap(schema ->
-                                    read(() -> schema.call(body.call()).toString()))
-                            .orElse(body.call().size() + " bytes")
-                    + ".");
+            transaction(included);
         } else if (claim instanceof Claim.Ended ended) {
-            Receipt receipt = ended.receipt();
-            lines.add("- Transaction " + receipt.transactionId() + " " + outcome(receipt.outcome()) + ".");
-            receipt.events()
-                    .forEach(event -> lines.add("    event of " + event.contract() + ": "
-                            + decoder(event.contract().name())
-                                    .flatMap(schema ->
-                                            read(() -> schema.event(event).toString()))
-                                    .orElse(RecordValue.show(event.name()) + " "
-                                            + event.data().toHex())));
+            receipt(ended.receipt());
         } else if (claim instanceof Claim.Held held) {
             held(held);
         } else if (claim instanceof Claim.Continues continues) {
             lines.add("- The history of its first " + continues.size() + " blocks still has the root "
                     + continues.root() + "; nothing of it was changed.");
         }
+    }
+
+    private void transaction(Claim.Included included) {
+        Transaction body = included.transaction().body();
+        String call = decoder(body.contract().name())
+                .flatMap(schema -> read(() -> schema.call(body.call()).toString()))
+                .orElse(body.call().size() + " bytes");
+        lines.add("- It contains transaction " + TransactionCodec.id(body) + " at place " + included.index()
+                + ": account " + body.sender() + " calls the contract " + body.contract() + " (lane " + body.lane()
+                + ", number " + body.sequence() + "): " + call + ".");
+    }
+
+    private void receipt(Receipt receipt) {
+        lines.add("- Transaction " + receipt.transactionId() + " " + outcome(receipt.outcome()) + ".");
+        receipt.events().forEach(event -> {
+            String content = decoder(event.contract().name())
+                    .flatMap(schema -> read(() -> schema.event(event).toString()))
+                    .orElse(RecordValue.show(event.name()) + " " + event.data().toHex());
+            lines.add("    event of " + event.contract() + ": " + content);
+        });
     }
 
     private void held(Claim.Held held) {
@@ -190,17 +201,17 @@ final class PlainWords {
             return succeeded.result().size() == 0
                     ? "succeeded"
                     : "succeeded, with the answer " + succeeded.result().toHex();
-        } else if (outcome instanceof Outcome.Reverted rejected) {
-            return "was reverted by the contract " + rejected.contract() + ": "
-                    + decoder(rejected.contract().name())
+        } else if (outcome instanceof Outcome.Reverted reverted) {
+            return "was reverted by the contract " + reverted.contract() + ": "
+                    + decoder(reverted.contract().name())
                             .flatMap(
-                                    schema -> read(() -> schema.reason(rejected).toString()))
-                            .orElse(RecordValue.show(rejected.code()));
+                                    schema -> read(() -> schema.reason(reverted).toString()))
+                            .orElse(RecordValue.show(reverted.code()));
         }
         return "failed: " + ((Outcome.Failed) outcome).cause();
     }
 
-    private void attestation(Proof proof) {
+    private void attestation() {
         int all = verified.checkpoint().config().validators().size();
         int needed = verified.checkpoint().config().validators().quorum();
         if (verified.attestors().isEmpty()) {
@@ -213,6 +224,10 @@ final class PlainWords {
                             .collect(Collectors.joining(", "))
                     + ".");
         }
+    }
+
+    /** Names what the reader has to trust for the proof to hold. */
+    private void trustAnchor(Proof proof) {
         boolean fromGenesis = trusted.equals(Checkpoint.of(genesis));
         String anchor = fromGenesis ? "the genesis" : "the checkpoint at block " + trusted.height();
         int attestedSteps = proof.steps().size() - verified.recoveries().size();

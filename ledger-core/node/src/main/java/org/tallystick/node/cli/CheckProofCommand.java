@@ -1,0 +1,154 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
+import org.tallystick.node.internal.BuiltInEngines;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks a proof file offline. It needs no node and no directory, and has exit codes of its own. */
+@Command(
+        name = CheckProofCommand.NAME,
+        description = {
+            "Check a proof file offline.",
+            "It asks no node, and trusts only the genesis or a checkpoint. It says what is proven, who attested it, and when."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:everything that the file says is proven, and it shows no failure",
+            "1:the file is rejected, with the reason",
+            "2:the command line is wrong",
+            "3:a file cannot be read, or the ledger's engine is not known here",
+            "4:the proof is valid, but does not show that its call succeeded or its erasure is complete"
+        })
+final class CheckProofCommand {
+    static final String NAME = "check-proof";
+
+    private static final int REFUSED = 1;
+    private static final int CANNOT_RUN = 3;
+    private static final int MAX_FILE_BYTES = 64 << 20;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "The proof.")
+    private Path file;
+
+    @Option(
+            names = "--genesis",
+            required = true,
+            paramLabel = "GENESIS",
+            description = "The genesis of the ledger, from a source that you trust.")
+    private Path genesisFile;
+
+    @Option(
+            names = "--checkpoint",
+            paramLabel = "FILE",
+            description = "A later block to trust, so that keys of earlier epochs no longer count.")
+    private Path checkpointFile;
+
+    @Option(
+            names = "--save-checkpoint",
+            paramLabel = "FILE",
+            description = "Where to write the checkpoint for next time, if the proof holds.")
+    private Path nextCheckpointFile;
+
+    @Option(
+            names = "--accept-recovery",
+            paramLabel = "ID",
+            description = "Follow the recovery with this id, which the present governors have confirmed.")
+    private List<Hash> recoveries = new ArrayList<>();
+
+    /**
+     * Help exits with 0, as a valid proof does. The sender chooses the name of a proof, so a name such as {@code -h.proof} must
+     * not pass for a request for help.
+     */
+    static void requireHelpAlone(List<String> words) {
+        List<String> arguments = words.subList(words.indexOf(NAME) + 1, words.size());
+        if (!arguments.equals(List.of("--help")) && !arguments.equals(List.of("-h"))) {
+            throw Exit.USAGE.because(
+                    "nothing was checked; give --help alone, and ./ before a file name that begins with -");
+        }
+    }
+
+    /** Prints what the file proves or why it proves nothing, and returns the exit code. */
+    int run(Tallystick program) {
+        try {
+            return check(program);
+        } catch (LedgerException e) {
+            return cannotRun(program, e.getMessage());
+        } catch (IOException e) {
+            return cannotRun(program, "A file cannot be read or written: " + e);
+        }
+    }
+
+    private static int cannotRun(Tallystick program, String reason) {
+        program.printFailure("CANNOT_RUN", SafeText.line(reason));
+        return CANNOT_RUN;
+    }
+
+    private int check(Tallystick program) throws IOException {
+        Genesis genesis = GenesisFile.load(genesisFile);
+        ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
+                .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
+                        + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
+        Checkpoint trusted = trusted(genesis);
+        VerificationResult result = LightClient.at(trusted, engine::finalityVerifier)
+                .acceptingRecoveries(recoveries)
+                .verify(read(file));
+        if (result instanceof VerificationResult.Rejected rejected) {
+            program.printFailure(
+                    "REFUSED",
+                    "Refused. " + SafeText.line(file.toString()) + " proves nothing (" + rejected.reason() + "): "
+                            + rejected.message() + ".");
+            return REFUSED;
+        }
+
+        VerificationResult.Verified verified = (VerificationResult.Verified) result;
+        if (nextCheckpointFile != null) {
+            Files.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
+        }
+        List<String> report = new ProofReport(genesis, trusted, verified)
+                .lines().stream().map(SafeText::line).toList();
+        ProofVerdict verdict = ProofVerdict.of(verified);
+        program.print(
+                String.join("\n", report) + "\n" + verdict.line, JsonText.object("verdict", verdict, "report", report));
+        return verdict.exitCode;
+    }
+
+    private Checkpoint trusted(Genesis genesis) throws IOException {
+        Checkpoint first = Checkpoint.of(genesis);
+        if (checkpointFile == null) {
+            return first;
+        }
+        try {
+            Checkpoint later = Checkpoint.read(read(checkpointFile));
+            if (!later.chainId().equals(first.chainId())) {
+                throw new LedgerException(checkpointFile + " is a checkpoint of another ledger, " + later.chainId());
+            }
+            return later;
+        } catch (MalformedException e) {
+            throw new LedgerException(checkpointFile + " is not a checkpoint: " + e.getMessage(), e);
+        }
+    }
+
+    private static Bytes read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Bytes.wrap(in.readNBytes(MAX_FILE_BYTES + 1));
+        }
+    }
+}
