@@ -583,6 +583,44 @@
                   <goal>report</goal>
                 </goals>
               </execution>
+              <execution>
+                <!-- Attachments, the built-in contracts, the gateway and the projection must stay covered. -->
+                <id>minimum-coverage</id>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <rule>
+                      <element>PACKAGE</element>
+                      <includes>
+                        <include>org.tallystick.internal.attachment*</include>
+                        <include>org.tallystick.storage.attachments</include>
+                        <include>org.tallystick.contract.*</include>
+                      </includes>
+                      <limits>
+                        <limit>
+                          <counter>BRANCH</counter>
+                          <minimum>0.80</minimum>
+                        </limit>
+                      </limits>
+                    </rule>
+                    <rule>
+                      <element>BUNDLE</element>
+                      <includes>
+                        <include>tallystick-gateway</include>
+                        <include>tallystick-projection</include>
+                      </includes>
+                      <limits>
+                        <limit>
+                          <counter>BRANCH</counter>
+                          <minimum>0.80</minimum>
+                        </limit>
+                      </limits>
+                    </rule>
+                  </rules>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>

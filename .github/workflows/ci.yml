@@ -38,6 +38,27 @@ jobs:
           path: '**/target/surefire-reports'
           retention-days: 7
 
+  coverage:
+    name: Coverage of the fast tier
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - name: Measure and check the coverage
+        run: mvn -B verify -Dquick -Pcoverage
+      - name: Keep the reports
+        if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: coverage
+          path: '**/target/site/jacoco'
+          retention-days: 7
+
   acceptance:
     name: Acceptance tier
     runs-on: ubuntu-latest
