@@ -123,7 +123,7 @@ function stateText(text) {
   const tidy = text
     .replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1…')
     .replaceAll(UNLIMITED, t('common.unlimited'))
-    .replaceAll('Optional.empty', ABSENT)
+    .replaceAll('(none)', ABSENT)
     .replace(/\b[A-Z]\w*\[/g, '[');
   return el('code', tidy);
 }
