@@ -139,8 +139,9 @@ class BadHoldersIT extends Holders {
         Hash id = claim(0);
         cluster.stop(ARCHIVE);
         try (Stream<Path> all = Files.walk(home(ARCHIVE))) {
-            for (Path one : all.toList()) {
-                Files.copy(one, directory.resolve("copy").resolve(home(ARCHIVE).relativize(one)));
+            for (Path source : all.toList()) {
+                Files.copy(
+                        source, directory.resolve("copy").resolve(home(ARCHIVE).relativize(source)));
             }
         }
         open(ARCHIVE);

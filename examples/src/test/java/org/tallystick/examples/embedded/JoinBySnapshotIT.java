@@ -52,8 +52,8 @@ class JoinBySnapshotIT {
                         PrivateKey.generate(new SecureRandom()).publicKey());
                 transfers.add(account.call(TokenContract.ID, TokenCalls.transfer(asset, to, 1)));
                 if (i % 60 == 59) {
-                    for (CompletableFuture<SubmitResult> one : transfers) {
-                        one.get(30, TimeUnit.SECONDS).resultOrThrow();
+                    for (CompletableFuture<SubmitResult> transfer : transfers) {
+                        transfer.get(30, TimeUnit.SECONDS).resultOrThrow();
                     }
                 }
             }

@@ -65,7 +65,8 @@ class RepairedStoreIT {
                     .block(height)
                     .get(10, TimeUnit.SECONDS)
                     .orElseThrow();
-            if (block.receipts().stream().anyMatch(one -> one.transactionId().equals(receipt.transactionId()))) {
+            if (block.receipts().stream()
+                    .anyMatch(candidate -> candidate.transactionId().equals(receipt.transactionId()))) {
                 cluster.stop(3);
                 cluster.start(3); // what was in the log is now in sorted files
                 cluster.stop(3);
@@ -78,7 +79,7 @@ class RepairedStoreIT {
     private static void damage(Path database, byte[] wanted) throws IOException {
         try (Stream<Path> files = Files.list(database)) {
             for (Path file :
-                    files.filter(one -> one.toString().endsWith(".sst")).toList()) {
+                    files.filter(path -> path.toString().endsWith(".sst")).toList()) {
                 byte[] bytes = Files.readAllBytes(file);
                 int found = indexOf(bytes, wanted);
                 if (found >= 0) {

@@ -277,7 +277,7 @@ public final class ContractBench {
                 .toList();
         BenchRun run = run(here, encoded);
         List<ObservedContract<?>> elsewhere = contracts.stream()
-                .<ObservedContract<?>>map(one -> new ObservedContract<>(copy(one)))
+                .<ObservedContract<?>>map(original -> new ObservedContract<>(copy(original)))
                 .toList();
         trouble = here.stream()
                 .map(ObservedContract::reason)
