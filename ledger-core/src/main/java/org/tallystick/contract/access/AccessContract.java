@@ -327,7 +327,7 @@ public final class AccessContract extends RecordContract {
                     context,
                     resume.veto(),
                     requests(context, resume.veto().contract()).stream()
-                            .filter(one -> !one.organisation().equals(organisation))
+                            .filter(request -> !request.organisation().equals(organisation))
                             .toList());
             context.emit(new StopEnded(resume.veto()));
         });

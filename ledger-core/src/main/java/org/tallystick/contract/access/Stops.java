@@ -109,7 +109,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
                 && (independent || other.account().equals(GovernanceContract.ACCOUNT));
     }
 
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
+    private static Instant earlier(Instant first, Instant second) {
+        return first.isBefore(second) ? first : second;
     }
 }

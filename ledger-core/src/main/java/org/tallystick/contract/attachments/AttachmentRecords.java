@@ -31,6 +31,9 @@ public abstract class AttachmentRecords extends RecordContract {
     /** In {@link CheckIn#holdsFor}: the node holds for every organisation that names it. */
     public static final String EVERY_ORGANISATION = "*";
 
+    /** The holders that must sign for a deposit. */
+    static final int MIN_CUSTODIANS = 2;
+
     AttachmentRecords() {
         super("attachments", 1);
     }
@@ -119,7 +122,7 @@ public abstract class AttachmentRecords extends RecordContract {
             boolean lossDeclared,
             @MaxItems(MAX_CONSENTS) List<@MaxBytes(64) String> holdsFor) implements Call<Void> {}
 
-    /** A holder's word, signed with its node key, that it has carried out all orders up to a {@linkplain ErasureOrder#turn turn}. */
+    /** A holder's confirmation, signed with its node key, that it has carried out all orders up to a {@linkplain ErasureOrder#turn turn}. */
     @Label(in = "en", value = "Note that this node has carried out the first {upTo} erasure orders in force.")
     @Label(in = "nl", value = "Noteer dat deze node de eerste {upTo} geldende wisopdrachten heeft uitgevoerd.")
     public record Confirm(long upTo) implements Call<Void> {}
@@ -144,7 +147,7 @@ public abstract class AttachmentRecords extends RecordContract {
             Hash commitment, AccountId reader, @MaxBytes(32) String purpose, Instant at)
             implements Query<Registration> {}
 
-    /** An order with the word of each holder. A proof of this answer is the receipt. */
+    /** An order with the confirmation of each holder. A proof of this answer is the receipt. */
     public record ReceiptOf(long order) implements Query<Optional<ErasureReceipt>> {}
 
     /** The root that a node's account has fixed for a day. */
@@ -186,22 +189,23 @@ public abstract class AttachmentRecords extends RecordContract {
      */
     public record ClassRules(
             int days, int callOffHours, List<Custodian> holders, List<Custodian> invited, List<ReadGrant> grants) {
-        /** Those that get new attachments. */
+        /** The present holders, which get new attachments. */
         public List<Custodian> present() {
-            return holders.stream().filter(one -> one.until().isEmpty()).toList();
+            return holders.stream().filter(holder -> holder.until().isEmpty()).toList();
         }
 
-        /** Whether a node is one of them. */
+        /** Whether a node is a present holder. */
         public boolean isHeldBy(PublicKey node) {
-            return present().stream().anyMatch(one -> one.node().equals(node));
+            return present().stream().anyMatch(holder -> holder.node().equals(node));
         }
 
         /** Whether these nodes suffice: two, one of them of the responsible organisation; on a ledger of one node, that one. */
         public boolean isCustody(Collection<PublicKey> nodes, String responsible) {
-            List<Custodian> signed =
-                    present().stream().filter(one -> nodes.contains(one.node())).toList();
-            return signed.size() >= Math.min(2, present().size() + invited.size())
-                    && signed.stream().anyMatch(one -> one.organisation().equals(responsible));
+            List<Custodian> signed = present().stream()
+                    .filter(holder -> nodes.contains(holder.node()))
+                    .toList();
+            return signed.size() >= Math.min(MIN_CUSTODIANS, present().size() + invited.size())
+                    && signed.stream().anyMatch(holder -> holder.organisation().equals(responsible));
         }
     }
 
@@ -215,6 +219,11 @@ public abstract class AttachmentRecords extends RecordContract {
             Optional<Hash> replacedBy,
             Optional<Long> erasure,
             List<Long> pendingOrders) {
+        static Registration fresh(Hash commitment, DepositTerms terms, Instant since, Instant until) {
+            return new Registration(
+                    commitment, terms, since, until, List.of(), Optional.empty(), Optional.empty(), List.of());
+        }
+
         Registration keptUntil(Instant end) {
             return new Registration(commitment, terms, since, end, holds, replacedBy, erasure, pendingOrders);
         }
@@ -290,7 +299,7 @@ public abstract class AttachmentRecords extends RecordContract {
             List<Hash> commitments,
             List<Custodian> holders) {}
 
-    /** When and by which transaction a holder said that it has erased, and when it had last declared a store lost. */
+    /** A holder's confirmation: its time, its transaction, and when the holder had last declared a store lost. */
     public record Word(Instant at, Hash transaction, Optional<Instant> lastLoss) {}
 
     /**
@@ -298,24 +307,24 @@ public abstract class AttachmentRecords extends RecordContract {
      *
      * @param holder the node
      * @param word empty while it has not signed
-     * @param loss when it declared the loss of a store that may have had the attachments; its word does not cover that store
+     * @param loss when it declared the loss of a store that may have had the attachments; its confirmation does not cover that store
      */
     public record HolderWord(Custodian holder, Optional<Word> word, Optional<Instant> loss) {}
 
     /** How far an order has been carried out. */
     public record ErasureReceipt(ErasureOrder order, List<HolderWord> words) {
-        /** The holders that have not given their word; all of them unless the order is in force. */
+        /** The holders that have not confirmed; all of them unless the order is in force. */
         public List<Custodian> missing() {
             return words.stream()
-                    .filter(one -> one.word().isEmpty())
+                    .filter(part -> part.word().isEmpty())
                     .map(HolderWord::holder)
                     .toList();
         }
 
-        /** The holders whose word does not cover a store that they had lost. */
+        /** The holders whose confirmation does not cover a store that they had lost. */
         public List<Custodian> withLoss() {
             return words.stream()
-                    .filter(one -> one.loss().isPresent())
+                    .filter(part -> part.loss().isPresent())
                     .map(HolderWord::holder)
                     .toList();
         }
@@ -359,7 +368,7 @@ public abstract class AttachmentRecords extends RecordContract {
      * What the register has of a node.
      *
      * @param totals of the register
-     * @param confirmed the last turn for which it has given its word; empty unless a class has named it
+     * @param confirmed the last turn that it has confirmed; empty unless a class has named it
      * @param store of its last {@link CheckIn}
      * @param holdsFor of its last {@link CheckIn}
      * @param revisions counts the changes that may have made it a holder of earlier entries
@@ -407,7 +416,7 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "{dataClass.organisation} heeft geen bewaarklasse {dataClass.name}.")
     public record UnknownClass(DataClass dataClass) implements Reason {}
 
-    /** Of a class or a deposit. */
+    /** A class names too few nodes, or too few of its holders have signed for a deposit. */
     @Label(in = "en", value = "This needs two members' nodes as holders, one of the responsible organisation.")
     @Label(in = "nl", value = "Hiervoor zijn twee nodes van leden nodig, een van de verantwoordelijke organisatie.")
     public record NoCustody() implements Reason {}
@@ -417,42 +426,42 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "De bijlage is te oud, of van een andere afzender of soort.")
     public record WrongDeposit() implements Reason {}
 
-    /** Of a rectification. */
+    /** The old version is already replaced, or has another record, class or subject. */
     @Label(in = "en", value = "Only the newest version of the same kind, class and person can be replaced.")
     @Label(in = "nl", value = "Alleen de nieuwste versie van dezelfde soort, klasse en persoon is te vervangen.")
     public record CannotReplace() implements Reason {}
 
-    /** No final call has named it. */
+    /** No final call has named the attachment. */
     @Label(in = "en", value = "There is no attachment {commitment}.")
     @Label(in = "nl", value = "Er is geen bijlage {commitment}.")
     public record UnknownAttachment(Hash commitment) implements Reason {}
 
-    /** It is gone. */
+    /** An order in force names the attachment. */
     @Label(in = "en", value = "This was erased by order {order}.")
     @Label(in = "nl", value = "Dit is gewist door opdracht {order}.")
     public record AlreadyErased(long order) implements Reason {}
 
-    /** A pending order names it. */
+    /** A pending order names the attachment. */
     @Label(in = "en", value = "Order {order} erases this already, unless it is called off.")
     @Label(in = "nl", value = "Opdracht {order} wist dit al, tenzij die wordt ingetrokken.")
     public record AlreadyOrdered(long order) implements Reason {}
 
-    /** Of an {@link Erase} with a call-off period. */
+    /** An {@link Erase} names several classes, and one of them has a call-off period. */
     @Label(in = "en", value = "An order that can be called off names attachments of one class only.")
     @Label(in = "nl", value = "Een opdracht die in te trekken is, noemt bijlagen van maar één klasse.")
     public record MixedClasses() implements Reason {}
 
-    /** Of {@link CallOff}. */
+    /** The order is not pending, its period is over, or it is the governors' and the sender is not. */
     @Label(in = "en", value = "Order {order} is not pending, or this account cannot call it off.")
     @Label(in = "nl", value = "Opdracht {order} is niet in afwachting, of dit account kan die niet intrekken.")
     public record CannotCallOff(long order) implements Reason {}
 
-    /** Of {@link KeepUntil}. */
+    /** {@link KeepUntil} would end a term within the call-off period. */
     @Label(in = "en", value = "The call-off period lets this term end on {earliest} at the earliest.")
     @Label(in = "nl", value = "Door de intrektermijn kan deze bewaartermijn niet eindigen voor {earliest}.")
     public record TooSoon(Instant earliest) implements Reason {}
 
-    /** Of {@link CheckIn}. */
+    /** A {@link CheckIn} shows another or an older store, and declares no loss. */
     @Label(
             in = "en",
             value = "This node had another or a newer store of attachments. Its operator must declare the loss.")
@@ -461,18 +470,18 @@ public abstract class AttachmentRecords extends RecordContract {
             value = "Deze node had een andere of nieuwere opslag van bijlagen. De beheerder moet het verlies melden.")
     public record StoreLost() implements Reason {}
 
-    /** It is frozen. */
+    /** A legal hold forbids the erasure. */
     @Label(in = "en", value = "{commitment} is frozen for the legal case {reference}, and cannot be erased.")
     @Label(in = "nl", value = "{commitment} is bevroren voor de rechtszaak {reference} en kan niet worden gewist.")
     public record UnderLegalHold(
             Hash commitment, @MaxBytes(64) String reference) implements Reason {}
 
-    /** No grant covers it, or the term is over. */
+    /** No grant covers the reader and purpose, or the term is over. */
     @Label(in = "en", value = "This account may not read this for the purpose {purpose}, or no longer.")
     @Label(in = "nl", value = "Dit account mag dit niet of niet meer lezen voor het doel {purpose}.")
     public record MayNotRead(@MaxBytes(32) String purpose) implements Reason {}
 
-    /** Of {@link CheckIn}, {@link Confirm} and {@link AnchorLog}. */
+    /** No class names the sending node, or its {@link Confirm} or {@link AnchorLog} has an impossible turn or day. */
     @Label(in = "en", value = "Only a holder can say this, about an order that exists or once about a past day.")
     @Label(in = "nl", value = "Alleen een houder kan dit zeggen, over een bestaande opdracht of een voorbije dag.")
     public record WrongWord() implements Reason {}

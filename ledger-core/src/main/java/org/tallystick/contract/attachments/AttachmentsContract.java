@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.StateMap;
@@ -34,7 +35,12 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** The register of attachments. It has commitments and rules, never their content; {@code ledger-core/docs/start/erasure.md} is the guide. */
+/**
+ * The register of attachments. It has commitments and rules, never their content.
+ *
+ * <p>This class handles retention classes, registration and the right to read. {@code ErasureOrders} handles erasure, and
+ * {@code HolderRoll} what nodes state about themselves. {@code ledger-core/docs/start/erasure.md} is the guide.
+ */
 public final class AttachmentsContract extends AttachmentRecords {
     /** The contract's id. It needs the contract {@code access} beside it. */
     public static final ContractId ID = new ContractId("attachments");
@@ -45,14 +51,17 @@ public final class AttachmentsContract extends AttachmentRecords {
     /** The role that freezes an organisation's attachments for a court. */
     public static final String LEGAL_HOLD = "legal-hold";
 
-    /** For how long a deposit can be registered; as long again it is removed if it was not. */
+    /** For how long a deposit can be registered. Its holders remove an unregistered one after twice this time. */
     public static final Duration DEPOSIT_TIME = Duration.ofMinutes(30);
 
     private static final int MAX_GRANTS = 32;
     private static final int MAX_HOLDS = 8;
+    private static final long SECONDS_PER_DAY = 86_400;
 
+    /** The key of an organisation that has a class. */
     private record Responsible(@MaxBytes(64) String organisation) {}
 
+    /** The key of the index from a person to the attachments about that person. */
     private record OfSubject(AccountId subject, Hash commitment) {}
 
     private final StateMap<DataClass, StoredClass> classes = lookup("classes", DataClass.class, StoredClass.class);
@@ -95,6 +104,9 @@ public final class AttachmentsContract extends AttachmentRecords {
         query(DueFor.class, this::dueFor);
     }
 
+    // The helpers are views of the tables and are made at each use. As fields they would count as what a contract
+    // remembers.
+
     private RegisterTotals totals() {
         return new RegisterTotals(counters);
     }
@@ -113,7 +125,7 @@ public final class AttachmentsContract extends AttachmentRecords {
 
     /** The day of a time, as {@link AnchorLog} counts it. */
     public static long dayOf(Instant time) {
-        return Math.floorDiv(time.getEpochSecond(), 86_400);
+        return Math.floorDiv(time.getEpochSecond(), SECONDS_PER_DAY);
     }
 
     private List<Registration> entriesFrom(EntriesFrom from, StateReader state) {
@@ -136,43 +148,44 @@ public final class AttachmentsContract extends AttachmentRecords {
                 .toList();
     }
 
-    private List<String> dueFor(DueFor ask, StateReader state) {
-        List<String> holdsFor = holders().duties(state, ask.node()).holdsFor();
+    private List<String> dueFor(DueFor request, StateReader state) {
+        List<String> holdsFor = holders().duties(state, request.node()).holdsFor();
         Stream<String> candidates = holdsFor.contains(EVERY_ORGANISATION)
                 ? organisations.entries(state).first(StateMap.MAX_LIST).stream()
                         .map(row -> row.key().organisation())
                 : holdsFor.stream();
-        return candidates.filter(name -> orders().isDue(state, name, ask.now())).toList();
+        return candidates
+                .filter(name -> orders().isDue(state, name, request.now()))
+                .toList();
     }
 
     private void anchorLog(AnchorLog anchor, CallContext context) throws ContractRevert {
-        OfNode day = new OfNode(context.sender(), anchor.day());
-        require(
-                holders().duties(context, day.node()).confirmed().isPresent()
-                        && logRoots.get(context, day).isEmpty()
-                        && anchor.day() >= 0
-                        && anchor.day() < dayOf(context.timestamp()),
-                new WrongWord());
-        logRoots.put(context, day, anchor.log());
+        OfNode key = new OfNode(context.sender(), anchor.day());
+        boolean isNamedByAClass =
+                holders().duties(context, key.node()).confirmed().isPresent();
+        require(isNamedByAClass, new WrongWord());
+        require(logRoots.get(context, key).isEmpty(), new WrongWord());
+        boolean isPastDay = anchor.day() >= 0 && anchor.day() < dayOf(context.timestamp());
+        require(isPastDay, new WrongWord());
+        logRoots.put(context, key, anchor.log());
     }
 
-    static void requireController(CallContext context, DataClass of) throws ContractRevert {
+    /** Reverts unless the sender is a controller of the class's organisation, or the governors. */
+    static void requireController(CallContext context, DataClass dataClass) throws ContractRevert {
         if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
-            context.requireRole(CONTROLLER, of.organisation(), Amount.ZERO);
+            context.requireRole(CONTROLLER, dataClass.organisation(), Amount.ZERO);
         }
     }
 
     /** The organisation of a node: by the members if the ledger has them, else its name as a validator. */
     public static Optional<String> organisationOf(NodeId node, Optional<Directory> members, ValidatorSet validators) {
-        return members.isPresent()
-                ? members.get().organisations().stream()
-                        .filter(one -> one.nodes().contains(node))
-                        .map(Directory.Organisation::name)
-                        .findFirst()
-                : validators.validators().stream()
-                        .filter(one -> one.node().equals(node))
-                        .map(Validator::name)
-                        .findFirst();
+        if (members.isPresent()) {
+            return members.get().organisationOf(node);
+        }
+        return validators.validators().stream()
+                .filter(validator -> validator.node().equals(node))
+                .map(Validator::name)
+                .findFirst();
     }
 
     /**
@@ -184,62 +197,77 @@ public final class AttachmentsContract extends AttachmentRecords {
                 .equals(Optional.of(holder.organisation()));
     }
 
-    private static Optional<Directory> members(SystemContext context) throws ContractRevert {
-        return context.hasCall(MembersContract.ID.name(), "")
+    /** Empty on a ledger without the members contract. */
+    private static Optional<Directory> members(CallContext context) throws ContractRevert {
+        return ((SystemContext) context).hasCall(MembersContract.ID.name(), "")
                 ? Optional.of(context.query(new MembersContract.AllMembers()))
                 : Optional.empty();
     }
 
+    private static ValidatorSet validators(CallContext context) {
+        return ((SystemContext) context).config().validators();
+    }
+
     private void setClass(SetClass call, CallContext context) throws ContractRevert {
-        requireController(context, call.dataClass());
-        SystemContext system = (SystemContext) context;
-        Optional<Directory> members = members(system);
-        StoredClass old = classes.get(context, call.dataClass()).orElse(StoredClass.NONE);
+        DataClass dataClass = call.dataClass();
+        requireController(context, dataClass);
+        Optional<Directory> members = members(context);
+        StoredClass old = classes.get(context, dataClass).orElse(StoredClass.NONE);
+
+        List<Custodian> named = inviteNodes(call, old, members, context);
+        requireCustodyIsPossible(named, dataClass, context);
+        named.addAll(old.nodesLeftOutBy(call.nodes(), context.timestamp()));
+        require(named.size() <= HolderRoll.MAX_HOLDERS, new OutOfBounds(HolderRoll.MAX_HOLDERS));
+
+        Instant noOrderBefore = old.noOrderBefore();
+        if (call.callOffHours() < old.callOffHours()) {
+            // Otherwise one stolen key could set the period to zero and erase at once.
+            noOrderBefore = old.earliestErasure(context.timestamp());
+            context.emit(new CallOffShortened(dataClass, call.callOffHours()));
+        }
+        if (call.days() < old.days()) {
+            context.emit(new ClassTermShortened(dataClass, call.days()));
+        }
+        StoredClass next = new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants());
+        classes.put(context, dataClass, next);
+        organisations.put(context, new Responsible(dataClass.organisation()), true);
+    }
+
+    /** Lets the nodes that a call names check in, and returns each with its organisation. */
+    private List<Custodian> inviteNodes(
+            SetClass call, StoredClass old, Optional<Directory> members, CallContext context) throws ContractRevert {
+        boolean mayHaveEntries = !old.equals(StoredClass.NONE);
         List<Custodian> named = new ArrayList<>();
         for (PublicKey node : call.nodes().stream().distinct().toList()) {
-            named.add(new Custodian(
-                    node,
-                    organisationOf(new NodeId(node), members, system.config().validators())
-                            .orElseThrow(() -> new ContractRevert(new NoCustody())),
-                    Optional.empty()));
+            String organisation = organisationOf(new NodeId(node), members, validators(context))
+                    .orElseThrow(() -> new ContractRevert(new NoCustody()));
+            named.add(new Custodian(node, organisation, Optional.empty()));
             holders().invite(context, node);
-            if (!old.equals(StoredClass.NONE) && !old.names(node)) {
+            if (mayHaveEntries && !old.names(node)) {
                 holders().joins(context, node, call.dataClass());
             }
         }
-        String responsible = call.dataClass().organisation();
-        require(
-                named.size() >= Math.min(2, system.config().validators().size())
-                        && named.stream().anyMatch(node -> node.organisation().equals(responsible)),
-                new NoCustody());
-        old.nodes().stream()
-                .filter(node -> !call.nodes().contains(node.node()))
-                .forEach(node -> named.add(HolderRoll.endedBy(node, context.timestamp())));
-        require(named.size() <= HolderRoll.MAX_HOLDERS, new OutOfBounds(HolderRoll.MAX_HOLDERS));
-        Instant noOrderBefore = old.noOrderBefore();
-        if (call.callOffHours() < old.callOffHours()) {
-            noOrderBefore = old.earliestErasure(context.timestamp());
-            context.emit(new CallOffShortened(call.dataClass(), call.callOffHours()));
-        }
-        if (call.days() < old.days()) {
-            context.emit(new ClassTermShortened(call.dataClass(), call.days()));
-        }
-        classes.put(
-                context,
-                call.dataClass(),
-                new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants()));
-        organisations.put(context, new Responsible(responsible), true);
+        return named;
     }
 
+    /** A ledger with one validator makes do with one node. */
+    private static void requireCustodyIsPossible(List<Custodian> named, DataClass dataClass, CallContext context)
+            throws ContractRevert {
+        int needed = Math.min(MIN_CUSTODIANS, validators(context).size());
+        boolean hasOwnNode = named.stream().anyMatch(node -> node.organisation().equals(dataClass.organisation()));
+        require(named.size() >= needed && hasOwnNode, new NoCustody());
+    }
+
+    /** A grant replaces the one for its role and purpose. Grants that have ended are dropped, the new one too. */
     private void allow(AllowReading call, CallContext context) throws ContractRevert {
         requireController(context, call.dataClass());
         StoredClass old = holders().stored(context, call.dataClass());
-        Stream<ReadGrant> others = old.grants().stream()
-                .filter(one -> !one.role().equals(call.grant().role())
-                        || !one.purpose().equals(call.grant().purpose()));
-        List<ReadGrant> grants = Stream.concat(others, Stream.of(call.grant()))
-                .filter(one -> one.until().isAfter(context.timestamp()))
-                .toList();
+        ReadGrant added = call.grant();
+        List<ReadGrant> grants = new ArrayList<>(old.grants());
+        grants.removeIf(
+                grant -> grant.role().equals(added.role()) && grant.purpose().equals(added.purpose()));
+        grants.add(added);
+        grants.removeIf(grant -> !grant.until().isAfter(context.timestamp()));
         require(grants.size() <= MAX_GRANTS, new OutOfBounds(MAX_GRANTS));
         classes.put(context, call.dataClass(), old.withGrants(grants));
     }
@@ -248,71 +276,68 @@ public final class AttachmentsContract extends AttachmentRecords {
         DepositTerms terms = call.deposit().terms();
         Hash commitment = call.deposit().commitment();
         Instant now = context.timestamp();
-        require(
-                terms.depositor().equals(context.sender())
-                        && terms.kind().equals(call.kind())
-                        && terms.dataClass().name().equals(call.className()),
-                new WrongDeposit());
+        boolean fitsTheCall = terms.depositor().equals(context.sender())
+                && terms.kind().equals(call.kind())
+                && terms.dataClass().name().equals(call.className());
+        require(fitsTheCall, new WrongDeposit());
         if (entries().find(context, commitment).isPresent()) {
-            entries().live(context, commitment);
+            entries().live(context, commitment); // a later call may name it again, unless it is erased
             return;
         }
         require(!now.isAfter(terms.validUntil()), new WrongDeposit());
         ClassRules rules = holders().rules(context, terms.dataClass());
-        Bytes message = call.deposit().message(context.chainId());
-        Optional<Directory> members = members((SystemContext) context);
-        ValidatorSet validators = ((SystemContext) context).config().validators();
-        List<PublicKey> entitled = rules.present().stream()
-                .filter(holder -> isOfItsOrganisation(holder, members, validators))
-                .map(Custodian::node)
-                .toList();
-        List<PublicKey> signed = call.deposit().custody().stream()
-                .filter(one -> entitled.contains(one.key()))
-                .filter(one -> context.verify(one.key(), message, one.signature()))
-                .map(TransactionSignature::key)
-                .toList();
-        require(rules.isCustody(signed, terms.dataClass().organisation()), new NoCustody());
+        requireCustody(call.deposit(), rules, context);
         if (terms.replaces().isPresent()) {
             replace(context, entries().live(context, terms.replaces().get()), terms, commitment);
         }
+
+        // A term that ended within the call-off period would be an erasure that cannot be called off.
         Instant endOfTerm = now.plus(Duration.ofDays(rules.days()));
         Instant earliest = holders().stored(context, terms.dataClass()).earliestErasure(now);
-        entries()
-                .put(
-                        context,
-                        new Registration(
-                                commitment,
-                                terms,
-                                now,
-                                endOfTerm.isBefore(earliest) ? earliest : endOfTerm,
-                                List.of(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                List.of()));
+        Instant until = endOfTerm.isBefore(earliest) ? earliest : endOfTerm;
+        entries().put(context, Registration.fresh(commitment, terms, now, until));
         subjects.put(context, new OfSubject(terms.subject(), commitment), true);
         numbered.put(context, totals().countEntry(context), commitment);
     }
 
-    private void replace(CallContext context, Registration old, DepositTerms terms, Hash by) throws ContractRevert {
-        require(
-                old.replacedBy().isEmpty()
-                        && old.terms().kind().equals(terms.kind())
-                        && old.terms().dataClass().equals(terms.dataClass())
-                        && old.terms().subject().equals(terms.subject()),
-                new CannotReplace());
+    /** Only signatures of present holders are verified, and only valid ones count. */
+    private static void requireCustody(Deposit deposit, ClassRules rules, CallContext context) throws ContractRevert {
+        Bytes message = deposit.message(context.chainId());
+        Optional<Directory> members = members(context);
+        ValidatorSet validators = validators(context);
+        List<PublicKey> entitled = rules.present().stream()
+                .filter(holder -> isOfItsOrganisation(holder, members, validators))
+                .map(Custodian::node)
+                .toList();
+        List<PublicKey> signed = deposit.custody().stream()
+                .filter(statement -> entitled.contains(statement.key()))
+                .filter(statement -> context.verify(statement.key(), message, statement.signature()))
+                .map(TransactionSignature::key)
+                .toList();
+        require(rules.isCustody(signed, deposit.terms().dataClass().organisation()), new NoCustody());
+    }
+
+    /** Links an entry to the version that rectifies it. */
+    private void replace(CallContext context, Registration old, DepositTerms terms, Hash newer) throws ContractRevert {
+        boolean isSameMatter = old.terms().kind().equals(terms.kind())
+                && old.terms().dataClass().equals(terms.dataClass())
+                && old.terms().subject().equals(terms.subject());
+        require(old.replacedBy().isEmpty() && isSameMatter, new CannotReplace());
         if (!old.terms().depositor().equals(context.sender())) {
             requireController(context, terms.dataClass());
         }
-        entries().put(context, old.withNewer(by));
+        entries().put(context, old.withNewer(newer));
     }
 
     private void keepUntil(KeepUntil call, CallContext context) throws ContractRevert {
         Registration old = entries().live(context, call.commitment());
         requireController(context, old.terms().dataClass());
         if (call.until().isBefore(old.until())) {
+            Instant now = context.timestamp();
             Instant earliest =
-                    holders().stored(context, old.terms().dataClass()).earliestErasure(context.timestamp());
-            require(earliest.equals(context.timestamp()) || !call.until().isBefore(earliest), new TooSoon(earliest));
+                    holders().stored(context, old.terms().dataClass()).earliestErasure(now);
+            boolean mayEraseAtOnce = earliest.equals(now);
+            require(mayEraseAtOnce || !call.until().isBefore(earliest), new TooSoon(earliest));
             context.emit(new TermShortened(call.commitment(), call.until()));
         }
         entries().put(context, old.keptUntil(call.until()));
@@ -321,10 +346,11 @@ public final class AttachmentsContract extends AttachmentRecords {
     private void hold(SetHold call, CallContext context) throws ContractRevert {
         Registration old = entries().live(context, call.commitment());
         context.requireRole(LEGAL_HOLD, old.terms().dataClass().organisation(), Amount.ZERO);
-        List<String> holds = Stream.concat(
-                        old.holds().stream().filter(one -> !one.equals(call.reference())),
-                        Stream.of(call.reference()).filter(one -> call.frozen()))
-                .toList();
+        List<String> holds = new ArrayList<>(old.holds());
+        holds.remove(call.reference());
+        if (call.frozen()) {
+            holds.add(call.reference());
+        }
         require(holds.size() <= MAX_HOLDS, new OutOfBounds(MAX_HOLDS));
         entries().put(context, old.withHolds(holds));
         if (call.frozen()) {
@@ -334,25 +360,28 @@ public final class AttachmentsContract extends AttachmentRecords {
         }
     }
 
-    private Registration requireReader(RequireReader ask, StateReader state) throws ContractRevert {
-        Registration entry = entries().live(state, ask.commitment());
-        DataClass of = entry.terms().dataClass();
-        List<ReadGrant> grants = holders().stored(state, of).grants();
-        boolean kept = ask.at().isBefore(entry.until()) || !entry.holds().isEmpty();
-        require(
-                kept
-                        && (ask.reader().equals(entry.terms().subject())
-                                || grants.stream()
-                                        .anyMatch(grant -> grant.purpose().equals(ask.purpose())
-                                                && ask.at().isBefore(grant.until())
-                                                && hasRole(state, ask, grant.role(), of))),
-                new MayNotRead(ask.purpose()));
+    private Registration requireReader(RequireReader request, StateReader state) throws ContractRevert {
+        Registration entry = entries().live(state, request.commitment());
+        DataClass dataClass = entry.terms().dataClass();
+        List<ReadGrant> grants = holders().stored(state, dataClass).grants();
+        boolean isKept = request.at().isBefore(entry.until()) || !entry.holds().isEmpty();
+        require(isKept, new MayNotRead(request.purpose()));
+        boolean isSubject = request.reader().equals(entry.terms().subject());
+        require(isSubject || isGranted(request, grants, dataClass, state), new MayNotRead(request.purpose()));
         return entry;
     }
 
-    private static boolean hasRole(StateReader state, RequireReader ask, String role, DataClass of) {
+    private static boolean isGranted(
+            RequireReader request, List<ReadGrant> grants, DataClass dataClass, StateReader state) {
+        return grants.stream()
+                .filter(grant -> grant.purpose().equals(request.purpose()))
+                .filter(grant -> request.at().isBefore(grant.until()))
+                .anyMatch(grant -> hasRole(request, grant.role(), dataClass.organisation(), state));
+    }
+
+    private static boolean hasRole(RequireReader request, String role, String scope, StateReader state) {
         try {
-            state.query(new AccessContract.RequireRole(ask.reader(), role, of.organisation(), Amount.ZERO, ask.at()));
+            state.query(new AccessContract.RequireRole(request.reader(), role, scope, Amount.ZERO, request.at()));
             return true;
         } catch (ContractRevert e) {
             return false;

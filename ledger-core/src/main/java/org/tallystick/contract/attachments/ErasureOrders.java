@@ -37,7 +37,7 @@ import org.tallystick.model.PublicKey;
 
 /**
  * The life of erasure orders. An order gets its number when it is given, and its turn when it comes into force. Holders work and
- * sign by turn, so a pending order delays no other, and no word ever covers one.
+ * confirm by turn, so a pending order delays no other, and no confirmation ever covers one.
  */
 record ErasureOrders(
         StateMap<Long, ErasureOrder> orders,
@@ -46,6 +46,13 @@ record ErasureOrders(
         RegisterEntries entries,
         HolderRoll holders,
         RegisterTotals totals) {
+    /** The turn of an order that is not in force. */
+    private static final long NO_TURN = 0;
+
+    /** The most entries that one {@link Expire} looks at. */
+    private static final int MAX_EXPIRED = AttachmentRecords.MAX_BATCH / 2;
+
+    /** The key of a pending order. Its fields sort the orders of each organisation by the end of their period. */
     record PendingOrder(@MaxBytes(64) String organisation, Instant dueAt, long number) {}
 
     /** What is fixed when an order is given. */
@@ -74,11 +81,8 @@ record ErasureOrders(
         }
         Instant now = context.timestamp();
         Instant dueAt = dueAt(context, named);
-        Given given = new Given(
-                totals.countOrder(context),
-                byGovernors(context) ? ErasureCause.MAJORITY : ErasureCause.ORGANISATION,
-                now,
-                dueAt);
+        ErasureCause cause = byGovernors(context) ? ErasureCause.MAJORITY : ErasureCause.ORGANISATION;
+        Given given = new Given(totals.countOrder(context), cause, now, dueAt);
         if (dueAt.isAfter(now)) {
             postpone(context, given, named);
         } else {
@@ -87,7 +91,10 @@ record ErasureOrders(
         return given.number();
     }
 
-    /** No order of a controller, pending or in force, stands in the governors' way. So an entry has two pending orders at most. */
+    /**
+     * The entry, if the sender may order its erasure. No order of a controller, pending or in force, stands in the governors'
+     * way. So an entry has at most two pending orders.
+     */
     private Registration erasable(CallContext context, Hash commitment) throws ContractRevert {
         Registration entry =
                 byGovernors(context) ? entries.known(context, commitment) : entries.live(context, commitment);
@@ -105,11 +112,11 @@ record ErasureOrders(
         return entry;
     }
 
-    /** A pending order has one class, so that its holders always fit when it comes into force. */
+    /** When an order comes into force. A pending one has one class, so that its holders never exceed the limit by then. */
     private Instant dueAt(CallContext context, List<Registration> named) throws ContractRevert {
         List<DataClass> classes = classesOf(named);
-        for (DataClass of : classes) {
-            Instant earliest = holders.stored(context, of).earliestErasure(context.timestamp());
+        for (DataClass dataClass : classes) {
+            Instant earliest = holders.stored(context, dataClass).earliestErasure(context.timestamp());
             if (earliest.isAfter(context.timestamp())) {
                 if (classes.size() > 1) {
                     throw new ContractRevert(new MixedClasses());
@@ -126,7 +133,7 @@ record ErasureOrders(
             waiting.add(given.number());
             entries.put(context, entry.withPendingOrders(waiting));
         }
-        write(context, given, OrderStatus.PENDING, 0, named);
+        write(context, given, OrderStatus.PENDING, NO_TURN, named);
         pending.put(context, new PendingOrder(organisationOf(named), given.dueAt(), given.number()), true);
         context.emit(new ErasurePending(given.number(), given.dueAt(), named.size()));
     }
@@ -145,19 +152,19 @@ record ErasureOrders(
                 .filter(found -> context.timestamp().isBefore(found.dueAt()))
                 .filter(found -> found.cause() != ErasureCause.MAJORITY || byGovernors(context))
                 .orElseThrow(() -> new ContractRevert(new CannotCallOff(call.order())));
-        DataClass of = entries.find(context, order.commitments().get(0))
+        DataClass dataClass = entries.find(context, order.commitments().get(0))
                 .orElseThrow()
                 .terms()
                 .dataClass();
-        if (!mayHold(context, of)) {
-            AttachmentsContract.requireController(context, of);
+        if (!mayHold(context, dataClass)) {
+            AttachmentsContract.requireController(context, dataClass);
         }
         cancel(context, order.number());
     }
 
-    private static boolean mayHold(CallContext context, DataClass of) {
+    private static boolean mayHold(CallContext context, DataClass dataClass) {
         try {
-            context.requireRole(AttachmentsContract.LEGAL_HOLD, of.organisation(), Amount.ZERO);
+            context.requireRole(AttachmentsContract.LEGAL_HOLD, dataClass.organisation(), Amount.ZERO);
             return true;
         } catch (ContractRevert e) {
             return false;
@@ -174,7 +181,7 @@ record ErasureOrders(
                     .toList();
             entries.put(context, entry.withPendingOrders(waiting));
         }
-        write(context, given(order), OrderStatus.CALLED_OFF, 0, named);
+        write(context, given(order), OrderStatus.CALLED_OFF, NO_TURN, named);
         context.emit(new ErasureCalledOff(number));
     }
 
@@ -199,7 +206,7 @@ record ErasureOrders(
                 .flatMap(row -> orders.get(state, row.key().number()));
     }
 
-    /** One class an order, so that its holders always fit. */
+    /** Puts the first due order into force, or else orders the erasure of entries whose term is over. */
     void expire(Expire call, CallContext context) throws ContractRevert {
         Instant now = context.timestamp();
         Optional<ErasureOrder> waiting = dueOrder(context, call.organisation(), now);
@@ -207,49 +214,52 @@ record ErasureOrders(
             enforce(context, given(waiting.get()), endWaiting(context, waiting.get()));
             return;
         }
-        List<Registration> due = entries.due(context, call.organisation(), now, AttachmentRecords.MAX_BATCH / 2);
+        List<Registration> due = entries.due(context, call.organisation(), now, MAX_EXPIRED);
         if (!due.isEmpty()) {
-            DataClass first = due.get(0).terms().dataClass();
-            enforce(
-                    context,
-                    new Given(totals.countOrder(context), ErasureCause.RETENTION, now, now),
-                    due.stream()
-                            .filter(entry -> entry.terms().dataClass().equals(first))
-                            .toList());
+            // The holders of several classes could exceed the limit, and then nothing would ever expire.
+            List<Registration> ofOneClass = entriesOf(due.get(0).terms().dataClass(), due);
+            enforce(context, new Given(totals.countOrder(context), ErasureCause.RETENTION, now, now), ofOneClass);
         }
     }
 
     private void write(CallContext context, Given given, OrderStatus status, long turn, List<Registration> named)
             throws ContractRevert {
-        Map<PublicKey, Custodian> custodians = new LinkedHashMap<>();
-        for (DataClass of : classesOf(named)) {
-            Instant since = heldSince(named.stream()
-                    .filter(entry -> entry.terms().dataClass().equals(of))
-                    .toList());
-            holders.rules(context, of).holders().stream()
-                    .filter(holder -> holder.until().orElse(Instant.MAX).isAfter(since))
-                    .forEach(holder -> custodians.putIfAbsent(holder.node(), holder));
-        }
-        if (custodians.size() > HolderRoll.MAX_HOLDERS) {
-            throw new ContractRevert(new OutOfBounds(HolderRoll.MAX_HOLDERS));
-        }
-        orders.put(
-                context,
+        ErasureOrder order = new ErasureOrder(
                 given.number(),
-                new ErasureOrder(
-                        given.number(),
-                        given.cause(),
-                        given.at(),
-                        given.dueAt(),
-                        status,
-                        turn,
-                        context.height(),
-                        heldSince(named),
-                        named.stream().map(Registration::commitment).toList(),
-                        List.copyOf(custodians.values())));
+                given.cause(),
+                given.at(),
+                given.dueAt(),
+                status,
+                turn,
+                context.height(),
+                heldSince(named),
+                named.stream().map(Registration::commitment).toList(),
+                possibleHolders(context, named));
+        orders.put(context, given.number(), order);
     }
 
-    /** Holders get an attachment before it is registered. */
+    /** Every node that has been a holder of an entry's class at any time since that entry could be deposited. */
+    private List<Custodian> possibleHolders(StateReader state, List<Registration> named) throws ContractRevert {
+        Map<PublicKey, Custodian> byNode = new LinkedHashMap<>();
+        for (DataClass dataClass : classesOf(named)) {
+            Instant since = heldSince(entriesOf(dataClass, named));
+            holders.rules(state, dataClass).holders().stream()
+                    .filter(holder -> holder.until().orElse(Instant.MAX).isAfter(since))
+                    .forEach(holder -> byNode.putIfAbsent(holder.node(), holder));
+        }
+        if (byNode.size() > HolderRoll.MAX_HOLDERS) {
+            throw new ContractRevert(new OutOfBounds(HolderRoll.MAX_HOLDERS));
+        }
+        return List.copyOf(byNode.values());
+    }
+
+    private static List<Registration> entriesOf(DataClass dataClass, List<Registration> named) {
+        return named.stream()
+                .filter(entry -> entry.terms().dataClass().equals(dataClass))
+                .toList();
+    }
+
+    /** The earliest time at which a node may have had one of the attachments; holders get them before their registration. */
     private static Instant heldSince(List<Registration> named) {
         return named.stream()
                 .map(Registration::since)

@@ -30,7 +30,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 
 /**
- * What nodes have signed about themselves: their consent, their store, and their words. A class only names nodes; a node is its
+ * What nodes have signed about themselves: their consent, their store, and their confirmations. A class only names nodes; a node is its
  * holder while it also consents, and that is decided here alone.
  */
 record HolderRoll(
@@ -47,13 +47,25 @@ record HolderRoll(
     /** A node's consent to hold for an organisation, and when it ended. */
     record Consent(String organisation, Optional<Instant> until) {}
 
-    /** A node that a class has named. */
+    /**
+     * A node that a class has named.
+     *
+     * @param confirmed the last turn that it has confirmed
+     * @param store as of its last check-in
+     * @param lastLoss when its operator last declared a store lost
+     * @param consents present and ended ones
+     * @param revisions rises when it may have become a holder of earlier entries, so that it reads the register again
+     */
     record HolderStatus(
             long confirmed, StoreMark store, Optional<Instant> lastLoss, List<Consent> consents, long revisions) {
         static final HolderStatus INVITED = new HolderStatus(0, StoreMark.NONE, Optional.empty(), List.of(), 0);
 
         HolderStatus revised() {
             return new HolderStatus(confirmed, store, lastLoss, consents, revisions + 1);
+        }
+
+        HolderStatus confirmedUpTo(long turn) {
+            return new HolderStatus(turn, store, lastLoss, consents, revisions);
         }
 
         List<String> holdsFor() {
@@ -72,7 +84,7 @@ record HolderRoll(
         }
     }
 
-    /** The same node, a holder until a time at the latest. */
+    /** The same node as a former holder. An earlier end that it already has stays. */
     static Custodian endedBy(Custodian holder, Instant end) {
         return new Custodian(
                 holder.node(),
@@ -85,32 +97,34 @@ record HolderRoll(
         nodes.update(context, AccountCodec.idOf(node), HolderStatus.INVITED, same -> same);
     }
 
-    /** A class that may have entries has come to name an invited node. Without its consent that gives it no work. */
-    void joins(CallContext context, PublicKey node, DataClass of) {
+    /** Makes a node that an existing class newly names read the register again, if it consents to hold that class. */
+    void joins(CallContext context, PublicKey node, DataClass dataClass) {
         AccountId account = AccountCodec.idOf(node);
         HolderStatus status = nodes.get(context, account).orElseThrow();
-        Optional<Consent> consent = status.consentFor(of.organisation());
+        Optional<Consent> consent = status.consentFor(dataClass.organisation());
         if (consent.isPresent() && consent.get().until().isEmpty()) {
             nodes.put(context, account, status.revised());
         }
     }
 
-    StoredClass stored(StateReader state, DataClass of) throws ContractRevert {
-        return classes.get(state, of).orElseThrow(() -> new ContractRevert(new UnknownClass(of)));
+    StoredClass stored(StateReader state, DataClass dataClass) throws ContractRevert {
+        return classes.get(state, dataClass).orElseThrow(() -> new ContractRevert(new UnknownClass(dataClass)));
     }
 
-    ClassRules rules(StateReader state, DataClass of) throws ContractRevert {
-        StoredClass stored = stored(state, of);
+    /** Combines the nodes that a class names with the consents that they have signed. */
+    ClassRules rules(StateReader state, DataClass dataClass) throws ContractRevert {
+        StoredClass stored = stored(state, dataClass);
         List<Custodian> holders = new ArrayList<>();
         List<Custodian> invited = new ArrayList<>();
         for (Custodian named : stored.nodes()) {
             Optional<Consent> consent = nodes.get(state, AccountCodec.idOf(named.node()))
-                    .flatMap(node -> node.consentFor(of.organisation()));
+                    .flatMap(node -> node.consentFor(dataClass.organisation()));
             Optional<Instant> withdrawn = consent.flatMap(Consent::until);
             if (consent.isPresent()) {
                 holders.add(withdrawn.map(end -> endedBy(named, end)).orElse(named));
             }
-            if (named.until().isEmpty() && (consent.isEmpty() || withdrawn.isPresent())) {
+            boolean consents = consent.isPresent() && withdrawn.isEmpty();
+            if (named.until().isEmpty() && !consents) {
                 invited.add(named);
             }
         }
@@ -137,6 +151,8 @@ record HolderRoll(
         if (!call.store().continues(old.store()) && !call.lossDeclared()) {
             throw new ContractRevert(new StoreLost());
         }
+        // An operator may leave the declaration in the settings; it counts only for the check-in that changes the
+        // store.
         boolean isRepeated =
                 call.store().id().equals(old.store().id()) && call.store().continues(old.store());
         Optional<Instant> lastLoss = old.lastLoss();
@@ -150,9 +166,11 @@ record HolderRoll(
                 lastLoss,
                 consents(old, call.holdsFor(), context.timestamp()),
                 old.revisions());
-        nodes.put(context, context.sender(), next.holdsFor().equals(old.holdsFor()) ? next : next.revised());
+        boolean consentsChanged = !next.holdsFor().equals(old.holdsFor());
+        nodes.put(context, context.sender(), consentsChanged ? next.revised() : next);
     }
 
+    /** The consents that a check-in names, followed by the earlier ones that it ends or that had ended. */
     private static List<Consent> consents(HolderStatus old, List<String> holdsFor, Instant now) throws ContractRevert {
         List<Consent> consents = new ArrayList<>();
         for (String organisation : holdsFor.stream().distinct().toList()) {
@@ -176,28 +194,24 @@ record HolderRoll(
             throw new ContractRevert(new WrongWord());
         }
         if (call.upTo() > old.confirmed()) {
-            nodes.put(
-                    context,
-                    context.sender(),
-                    new HolderStatus(call.upTo(), old.store(), old.lastLoss(), old.consents(), old.revisions()));
-            words.put(
-                    context,
-                    new OfNode(context.sender(), call.upTo()),
-                    new Word(context.timestamp(), context.transactionId(), old.lastLoss()));
+            nodes.put(context, context.sender(), old.confirmedUpTo(call.upTo()));
+            Word confirmation = new Word(context.timestamp(), context.transactionId(), old.lastLoss());
+            words.put(context, new OfNode(context.sender(), call.upTo()), confirmation);
         }
     }
 
-    /** A holder's first word that covers an order. A loss counts unless it was declared before the attachments existed. */
+    /** A holder's first confirmation that covers an order. A loss counts unless it was declared before the attachments existed. */
     HolderWord word(StateReader state, Custodian holder, ErasureOrder order) {
         if (order.status() != OrderStatus.IN_FORCE) {
             return new HolderWord(holder, Optional.empty(), Optional.empty());
         }
         AccountId node = AccountCodec.idOf(holder.node());
-        Optional<Word> word =
-                words.entries(state).under(node).after(new OfNode(node, order.turn() - 1)).first(1).stream()
-                        .findFirst()
-                        .map(StateMap.Entry::value);
-        return new HolderWord(
-                holder, word, word.flatMap(Word::lastLoss).filter(loss -> !loss.isBefore(order.heldSince())));
+        OfNode turnBefore = new OfNode(node, order.turn() - 1);
+        Optional<Word> confirmation = words.entries(state).under(node).after(turnBefore).first(1).stream()
+                .findFirst()
+                .map(StateMap.Entry::value);
+        Optional<Instant> loss =
+                confirmation.flatMap(Word::lastLoss).filter(declared -> !declared.isBefore(order.heldSince()));
+        return new HolderWord(holder, confirmation, loss);
     }
 }

@@ -37,6 +37,8 @@ public record Proposal(
     /** The most proofs cited. */
     public static final int MAX_EVIDENCE = 16;
 
+    private static final int MAX_CALL_BYTES = 32 * 1024;
+
     /** Checks the bounds and copies the lists. */
     public Proposal {
         calls = List.copyOf(calls);
@@ -47,7 +49,7 @@ public record Proposal(
         if (calls.isEmpty() || calls.size() > MAX_CALLS || evidence.size() > MAX_EVIDENCE) {
             throw new IllegalArgumentException("a proposal has 1 to 32 calls and cites at most 16 proofs");
         }
-        if (calls.stream().mapToInt(one -> one.call().size()).sum() > 32 << 10) {
+        if (calls.stream().mapToInt(encoded -> encoded.call().size()).sum() > MAX_CALL_BYTES) {
             throw new IllegalArgumentException("the calls of a proposal have at most 32 KiB together");
         }
         if (Bytes.utf8(reason).size() > MAX_REASON) {
@@ -87,9 +89,9 @@ public record Proposal(
      */
     public List<Change> changes() {
         List<Change> changes = new ArrayList<>();
-        for (EncodedCall one : calls) {
-            if (one.contract().equals(GovernanceContract.ID.name())) {
-                Call<?> call = GovernanceState.decode(one.call());
+        for (EncodedCall encoded : calls) {
+            if (encoded.contract().equals(GovernanceContract.ID.name())) {
+                Call<?> call = GovernanceState.decode(encoded.call());
                 if (call instanceof Change change) {
                     changes.add(change);
                 } else {

@@ -3,7 +3,6 @@ package org.tallystick.contract.members;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.tallystick.model.NodeId;
 
 /**
@@ -13,6 +12,8 @@ import org.tallystick.model.NodeId;
  * @param organisations in the order of their admission
  */
 public record Directory(long admissions, List<Organisation> organisations) {
+    static final Directory EMPTY = new Directory(0, List.of());
+
     /**
      * A member.
      *
@@ -29,12 +30,14 @@ public record Directory(long admissions, List<Organisation> organisations) {
 
     /** The nodes of all organisations. */
     public List<NodeId> nodes() {
-        return organisations.stream().flatMap(one -> one.nodes().stream()).toList();
+        return organisations.stream().flatMap(member -> member.nodes().stream()).toList();
     }
 
     /** The organisation with a name. */
     public Optional<Organisation> find(String name) {
-        return organisations.stream().filter(one -> one.name().equals(name)).findFirst();
+        return organisations.stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst();
     }
 
     /** The name of a node's organisation; empty when the node is not admitted. */
@@ -45,31 +48,45 @@ public record Directory(long admissions, List<Organisation> organisations) {
                 .findFirst();
     }
 
+    /** The same with a new member, or unchanged if it has one of that name. */
     Directory admit(String name) {
-        return find(name).isPresent()
-                ? this
-                : new Directory(
-                        admissions + 1,
-                        Stream.concat(organisations.stream(), Stream.of(new Organisation(name, admissions, List.of())))
-                                .toList());
+        if (find(name).isPresent()) {
+            return this;
+        }
+        List<Organisation> next = new ArrayList<>(organisations);
+        next.add(new Organisation(name, admissions, List.of()));
+        return new Directory(admissions + 1, next);
     }
 
     Directory remove(String name) {
         return new Directory(
                 admissions,
-                organisations.stream().filter(one -> !one.name().equals(name)).toList());
+                organisations.stream()
+                        .filter(member -> !member.name().equals(name))
+                        .toList());
     }
 
-    Directory withNode(String name, NodeId node, boolean admitted) {
-        Organisation old = find(name).orElseThrow();
-        List<NodeId> nodes = new ArrayList<>(old.nodes());
+    /** The same with a node as the last one of a member. */
+    Directory withNode(String name, NodeId node) {
+        List<NodeId> nodes = otherNodes(name, node);
+        nodes.add(node);
+        return withNodes(name, nodes);
+    }
+
+    Directory withoutNode(String name, NodeId node) {
+        return withNodes(name, otherNodes(name, node));
+    }
+
+    private List<NodeId> otherNodes(String name, NodeId node) {
+        List<NodeId> nodes = new ArrayList<>(find(name).orElseThrow().nodes());
         nodes.remove(node);
-        if (admitted) {
-            nodes.add(node);
-        }
-        Organisation next = new Organisation(name, old.number(), List.copyOf(nodes));
-        return new Directory(
-                admissions,
-                organisations.stream().map(one -> one.equals(old) ? next : one).toList());
+        return nodes;
+    }
+
+    private Directory withNodes(String name, List<NodeId> nodes) {
+        Organisation old = find(name).orElseThrow();
+        List<Organisation> next = new ArrayList<>(organisations);
+        next.set(next.indexOf(old), new Organisation(name, old.number(), List.copyOf(nodes)));
+        return new Directory(admissions, next);
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.contract.members;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
@@ -14,6 +15,7 @@ import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -159,9 +161,14 @@ public final class MembersContract extends QuotaRecords {
     public record DirectoryFull() implements Reason {}
 
     final StateValue<Directory> directory = value("directory", Directory.class);
+
+    /** The name of each member by its {@linkplain Organisation#number number}, so that a call need not read the directory. */
     final StateMap<Long, String> names = lookup("names", Long.class, String.class);
+    /** The number of each account's organisation. The entry outlasts that organisation, and then admits to nothing. */
     final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
+    /** How often each account has been removed. */
     final StateMap<AccountId, Long> removals = lookup("removals", AccountId.class, Long.class);
+
     final StateMap<Payer, Limits> quotas = lookup("quotas", Payer.class, Limits.class);
     final StateMap<Payer, Usage> usage = lookup("usage", Payer.class, Usage.class);
     final StateValue<Quota> defaultQuota = value("defaultQuota", Quota.class);
@@ -169,21 +176,17 @@ public final class MembersContract extends QuotaRecords {
     /** Without state of its own. */
     public MembersContract() {
         super(ID.name(), VERSION);
-        act(AdmitOrganisation.class, this::admit);
-        act(RemoveOrganisation.class, this::remove);
-        act(AdmitNode.class, (call, context) -> setNode(context, call.organisation(), call.node(), true));
-        act(RemoveNode.class, (call, context) -> setNode(context, call.organisation(), call.node(), false));
-        act(AdmitAccount.class, (call, context) -> setAccount(context, call.organisation(), call.account(), true));
-        act(RemoveAccount.class, (call, context) -> setAccount(context, call.organisation(), call.account(), false));
+        act(AdmitOrganisation.class, this::admitOrganisation);
+        act(RemoveOrganisation.class, this::removeOrganisation);
+        act(AdmitNode.class, this::admitNode);
+        act(RemoveNode.class, this::removeNode);
+        act(AdmitAccount.class, this::admitAccount);
+        act(RemoveAccount.class, this::removeAccount);
         act(SetDefaultQuota.class, this::setDefaultQuota);
         act(SetQuota.class, this::setQuota);
         act(SetAccountQuota.class, this::setAccountQuota);
         query(AllQuotas.class, (all, state) -> QuotaState.all(state));
-        query(
-                QuotaOf.class,
-                (of, state) -> MembersState.organisationOf(state, of.account())
-                        .map(name -> QuotaState.of(state, Payer.of(name), of.account()))
-                        .orElse(List.of()));
+        query(QuotaOf.class, MembersContract::quotaOf);
         query(AllMembers.class, (all, state) -> MembersState.directory(state));
         query(OrganisationOf.class, (of, state) -> MembersState.organisationOf(state, of.account()));
         query(RequireQuorum.class, (ask, state) -> {
@@ -192,11 +195,17 @@ public final class MembersContract extends QuotaRecords {
         });
     }
 
+    private static List<QuotaUse> quotaOf(QuotaOf request, StateReader state) {
+        return MembersState.organisationOf(state, request.account())
+                .map(name -> QuotaState.of(state, Payer.of(name), request.account()))
+                .orElse(List.of());
+    }
+
     private static boolean byGovernors(CallContext context) {
         return context.sender().equals(GovernanceContract.ACCOUNT);
     }
 
-    /** As decided last, by an earlier call of the same proposal too. */
+    /** The governors as decided last, which may be by an earlier call of the same proposal. */
     private static List<Governor> governors(SystemContext context) {
         return context.decidedConfig().governance().orElseThrow().governors();
     }
@@ -211,7 +220,7 @@ public final class MembersContract extends QuotaRecords {
         return all.find(name).orElseThrow(() -> new ContractRevert(new UnknownOrganisation(name)));
     }
 
-    private void admit(AdmitOrganisation call, CallContext context) throws ContractRevert {
+    private void admitOrganisation(AdmitOrganisation call, CallContext context) throws ContractRevert {
         requireGatekeeper(context, AccessContract.EVERYWHERE);
         Directory next = MembersState.directory(context).admit(call.name());
         for (Organisation member : next.organisations()) {
@@ -224,7 +233,7 @@ public final class MembersContract extends QuotaRecords {
         context.emit(new OrganisationChanged(call.name(), true));
     }
 
-    private void remove(RemoveOrganisation call, CallContext context) throws ContractRevert {
+    private void removeOrganisation(RemoveOrganisation call, CallContext context) throws ContractRevert {
         requireGatekeeper(context, AccessContract.EVERYWHERE);
         Directory all = MembersState.directory(context);
         Organisation leaving = find(all, call.name());
@@ -249,63 +258,81 @@ public final class MembersContract extends QuotaRecords {
         }
     }
 
-    private void setNode(CallContext context, String name, NodeId node, boolean admitted) throws ContractRevert {
+    private void admitNode(AdmitNode call, CallContext context) throws ContractRevert {
+        String name = call.organisation();
+        NodeId node = call.node();
         Directory all = MembersState.directory(context);
         requireGatekeeper(context, find(all, name).name());
-        Optional<String> owner = all.organisations().stream()
-                .filter(one -> one.nodes().contains(node))
-                .map(Organisation::name)
-                .findFirst();
-        if (isTakenOver(context, owner, name, admitted)) {
-            all = all.withNode(owner.get(), node, false);
+        Optional<String> owner = all.organisationOf(node);
+        if (isTakenOver(context, owner, name)) {
+            all = all.withoutNode(owner.get(), node);
             context.emit(new NodeChanged(owner.get(), node, false));
         } else {
-            requireOwn(owner, name, admitted || byGovernors(context));
+            requireNoOtherOwner(owner, name);
         }
-        Directory next = all.withNode(name, node, admitted);
-        if (admitted) {
-            ValidatorSet validators = ((SystemContext) context).decidedConfig().validators();
-            if (owner.isEmpty() && validators.indexOf(node).isPresent()) {
-                requireGatekeeper(context, AccessContract.EVERYWHERE); // else a member could take a seat as its shield
-            }
-            boolean fits = find(next, name).nodes().size() <= MAX_NODES_EACH
-                    && next.nodes().size() <= Genesis.MAX_MEMBER_NODES;
-            require(fits, new DirectoryFull());
-            directory.set(context, next);
-        } else {
-            shrink((SystemContext) context, next);
+        ValidatorSet validators = ((SystemContext) context).decidedConfig().validators();
+        if (owner.isEmpty() && validators.indexOf(node).isPresent()) {
+            // An organisation with a seat cannot be removed, so no member may claim a seat by itself.
+            requireGatekeeper(context, AccessContract.EVERYWHERE);
         }
-        context.emit(new NodeChanged(name, node, admitted));
+        Directory next = all.withNode(name, node);
+        boolean fits = find(next, name).nodes().size() <= MAX_NODES_EACH
+                && next.nodes().size() <= Genesis.MAX_MEMBER_NODES;
+        require(fits, new DirectoryFull());
+        directory.set(context, next);
+        context.emit(new NodeChanged(name, node, true));
     }
 
-    private void setAccount(CallContext context, String name, AccountId account, boolean admitted)
-            throws ContractRevert {
+    private void removeNode(RemoveNode call, CallContext context) throws ContractRevert {
+        String name = call.organisation();
+        Directory all = MembersState.directory(context);
+        requireGatekeeper(context, find(all, name).name());
+        requireOwn(context, all.organisationOf(call.node()), name);
+        shrink((SystemContext) context, all.withoutNode(name, call.node()));
+        context.emit(new NodeChanged(name, call.node(), false));
+    }
+
+    private void admitAccount(AdmitAccount call, CallContext context) throws ContractRevert {
+        String name = call.organisation();
+        AccountId account = call.account();
         Organisation organisation = find(MembersState.directory(context), name);
         requireGatekeeper(context, name);
         Membership before = MembersState.membership(context, account);
-        if (isTakenOver(context, before.organisation(), name, admitted)) {
-            setAccount(context, before.organisation().get(), account, false);
+        if (isTakenOver(context, before.organisation(), name)) {
+            removeAccount(new RemoveAccount(before.organisation().get(), account), context);
             before = MembersState.membership(context, account);
         }
-        requireOwn(before.organisation(), name, admitted || byGovernors(context));
-        Optional<Governor> seat = governors((SystemContext) context).stream()
-                .filter(governor -> governor.account().equals(account))
-                .findFirst();
-        if (seat.isPresent() && !admitted) {
-            require(byGovernors(context), new HoldsSeat(seat.get().name()));
-        } else if (seat.isPresent() && before.organisation().isEmpty()) {
+        requireNoOtherOwner(before.organisation(), name);
+        if (seatOf(account, context).isPresent() && before.organisation().isEmpty()) {
             requireGatekeeper(context, AccessContract.EVERYWHERE); // as for the node of a validator
         }
-        long count = admitted ? before.removals() : before.removals() + 1;
-        if (count > 0) {
-            removals.put(context, account, count);
+        if (before.removals() > 0) {
+            // A removal with its organisation shows only in the entry that is overwritten next, so it is stored now.
+            removals.put(context, account, before.removals());
         }
-        if (admitted) {
-            accounts.put(context, account, organisation.number());
-        } else {
-            accounts.remove(context, account);
+        accounts.put(context, account, organisation.number());
+        context.emit(new AccountChanged(name, account, true));
+    }
+
+    private void removeAccount(RemoveAccount call, CallContext context) throws ContractRevert {
+        AccountId account = call.account();
+        String name = find(MembersState.directory(context), call.organisation()).name();
+        requireGatekeeper(context, name);
+        Membership before = MembersState.membership(context, account);
+        requireOwn(context, before.organisation(), name);
+        Optional<Governor> seat = seatOf(account, context);
+        if (seat.isPresent()) {
+            require(byGovernors(context), new HoldsSeat(seat.get().name()));
         }
-        context.emit(new AccountChanged(name, account, admitted));
+        removals.put(context, account, before.removals() + 1); // this ends its roles
+        accounts.remove(context, account);
+        context.emit(new AccountChanged(name, account, false));
+    }
+
+    private static Optional<Governor> seatOf(AccountId account, CallContext context) {
+        return governors((SystemContext) context).stream()
+                .filter(governor -> governor.account().equals(account))
+                .findFirst();
     }
 
     private void setDefaultQuota(SetDefaultQuota call, CallContext context) throws ContractRevert {
@@ -327,7 +354,8 @@ public final class MembersContract extends QuotaRecords {
         requireGatekeeper(context, name);
         Payer payer = new Payer(Payer.Purpose.CALLS, name, call.account());
         if (call.account().isPresent()) {
-            requireOwn(MembersState.organisationOf(context, call.account().get()), name, byGovernors(context));
+            requireOwn(
+                    context, MembersState.organisationOf(context, call.account().get()), name);
             quotas.update(context, payer, Limits.NONE, limits -> limits.withQuota(call.quota()));
         } else {
             quotas.update(context, payer, Limits.NONE, limits -> limits.withEachAccount(call.quota()));
@@ -336,16 +364,26 @@ public final class MembersContract extends QuotaRecords {
     }
 
     /** The governors admit what another organisation has: else its gatekeeper could veto their proposal by being first. */
-    private static boolean isTakenOver(CallContext context, Optional<String> owner, String name, boolean admitted) {
-        return admitted && byGovernors(context) && !owner.orElse(name).equals(name);
+    private static boolean isTakenOver(CallContext context, Optional<String> owner, String name) {
+        return byGovernors(context) && owner.isPresent() && !owner.get().equals(name);
     }
 
-    /** The governors may remove what is gone: else a gatekeeper could make their proposal revert by being first. */
-    private static void requireOwn(Optional<String> owner, String name, boolean mayBeNew) throws ContractRevert {
-        require(mayBeNew || owner.isPresent(), new NotAMember());
-        require(owner.orElse(name).equals(name), new OtherOrganisation(owner.orElse(name)));
+    /**
+     * Reverts unless a node or account belongs to an organisation. The governors may also name one that is not admitted: else a
+     * gatekeeper could make their proposal revert by removing it first.
+     */
+    private static void requireOwn(CallContext context, Optional<String> owner, String name) throws ContractRevert {
+        require(owner.isPresent() || byGovernors(context), new NotAMember());
+        requireNoOtherOwner(owner, name);
     }
 
+    private static void requireNoOtherOwner(Optional<String> owner, String name) throws ContractRevert {
+        if (owner.isPresent() && !owner.get().equals(name)) {
+            throw new ContractRevert(new OtherOrganisation(owner.get()));
+        }
+    }
+
+    /** Stores a directory with fewer nodes, if both the present and the coming validators keep a quorum. */
     private void shrink(SystemContext context, Directory next) throws ContractRevert {
         requireQuorum(next, new RequireQuorum(context.config().validators()));
         requireQuorum(next, new RequireQuorum(context.decidedConfig().validators()));
@@ -358,9 +396,10 @@ public final class MembersContract extends QuotaRecords {
         directory.set(context, next);
     }
 
-    private static void requireQuorum(Directory all, RequireQuorum of) throws ContractRevert {
+    private static void requireQuorum(Directory all, RequireQuorum validators) throws ContractRevert {
+        Set<NodeId> admittedNodes = new TreeSet<>(all.nodes());
         int admitted = (int)
-                of.nodes().stream().filter(new TreeSet<>(all.nodes())::contains).count();
-        require(admitted >= of.quorum(), new QuorumLost(admitted, of.quorum()));
+                validators.nodes().stream().filter(admittedNodes::contains).count();
+        require(admitted >= validators.quorum(), new QuorumLost(admitted, validators.quorum()));
     }
 }

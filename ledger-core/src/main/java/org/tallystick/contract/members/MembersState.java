@@ -1,6 +1,5 @@
 package org.tallystick.contract.members;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,6 +19,11 @@ import org.tallystick.model.ValidatorSet;
 public final class MembersState {
     private static final MembersContract TABLES = new MembersContract();
 
+    /** The organisation of all that a genesis gives to no validator. It is admitted first. */
+    private static final String UNNAMED = "";
+
+    private static final long NUMBER_OF_UNNAMED = 0;
+
     private MembersState() {}
 
     /**
@@ -27,30 +31,42 @@ public final class MembersState {
      * of that name belongs. Other nodes, governors and accounts belong to the organisation with the empty name.
      */
     public static Map<Bytes, Bytes> of(Genesis genesis) {
-        Directory all = new Directory(0, List.of()).admit("");
-        for (Validator validator : genesis.validators().validators()) {
-            all = all.admit(validator.name()).withNode(validator.name(), validator.node(), true);
-        }
-        for (NodeId node : genesis.nodes()) {
-            all = all.withNode("", node, genesis.validators().indexOf(node).isEmpty());
-        }
+        Directory founders = directoryOf(genesis);
         Map<Bytes, Bytes> state = new TreeMap<>();
-        state.put(TABLES.directory.stateKey(), TABLES.directory.encode(all));
-        all.organisations()
-                .forEach(one -> state.put(TABLES.names.stateKey(one.number()), TABLES.names.encode(one.name())));
-        genesis.accounts().forEach(one -> state.put(TABLES.accounts.stateKey(one.id()), TABLES.accounts.encode(0L)));
+        state.put(TABLES.directory.stateKey(), TABLES.directory.encode(founders));
+        for (Directory.Organisation member : founders.organisations()) {
+            state.put(TABLES.names.stateKey(member.number()), TABLES.names.encode(member.name()));
+        }
+        genesis.accounts().forEach(account -> admit(account.id(), NUMBER_OF_UNNAMED, state));
         for (Governor governor : genesis.governance().orElseThrow().governors()) {
-            long number = all.find(governor.name())
+            long number = founders.find(governor.name())
                     .map(Directory.Organisation::number)
-                    .orElse(0L);
-            state.put(TABLES.accounts.stateKey(governor.account()), TABLES.accounts.encode(number));
+                    .orElse(NUMBER_OF_UNNAMED);
+            admit(governor.account(), number, state);
         }
         return state;
     }
 
+    private static Directory directoryOf(Genesis genesis) {
+        Directory all = Directory.EMPTY.admit(UNNAMED);
+        for (Validator validator : genesis.validators().validators()) {
+            all = all.admit(validator.name()).withNode(validator.name(), validator.node());
+        }
+        for (NodeId node : genesis.nodes()) {
+            if (genesis.validators().indexOf(node).isEmpty()) {
+                all = all.withNode(UNNAMED, node);
+            }
+        }
+        return all;
+    }
+
+    private static void admit(AccountId account, long organisation, Map<Bytes, Bytes> state) {
+        state.put(TABLES.accounts.stateKey(account), TABLES.accounts.encode(organisation));
+    }
+
     /** The organisations with their nodes. */
     public static Directory directory(StateReader state) {
-        return TABLES.directory.get(state).orElse(new Directory(0, List.of()));
+        return TABLES.directory.get(state).orElse(Directory.EMPTY);
     }
 
     /** The organisation of an account; empty when the account is not admitted. */
@@ -70,10 +86,12 @@ public final class MembersState {
 
     /** The account whose admission stands under a key of the contract's state. */
     public static Optional<AccountId> accountOf(Bytes key) {
-        return key.size() == 1 + Hash.SIZE
-                ? Optional.of(new AccountId(Hash.of(key, 1)))
-                        .filter(id -> TABLES.accounts.stateKey(id).equals(key))
-                : Optional.empty();
+        int tablePrefix = 1; // the number of the table stands before the key of its entry
+        if (key.size() != tablePrefix + Hash.SIZE) {
+            return Optional.empty();
+        }
+        AccountId account = new AccountId(Hash.of(key, tablePrefix));
+        return TABLES.accounts.stateKey(account).equals(key) ? Optional.of(account) : Optional.empty();
     }
 
     /** Reverts with {@link MembersContract.QuorumLost} unless a quorum of the validators has admitted nodes. */

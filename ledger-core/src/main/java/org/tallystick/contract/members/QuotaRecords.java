@@ -86,6 +86,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
             }
             long elapsed = Math.min(time.toEpochMilli() - asOf.toEpochMilli(), MAX_REFILL_MS);
             long perDay = quota.bytesPerDay();
+            // This is perDay * elapsed / DAY_MS, in two parts so that it cannot overflow.
             long refill = perDay / DAY_MS * elapsed + perDay % DAY_MS * elapsed / DAY_MS;
             return new QuotaUse(payer, quota, Math.max(0, bytesUsed - refill), stateUsed, time);
         }

@@ -16,7 +16,9 @@ import org.tallystick.model.Bytes;
 public final class QuotaState {
     private static final MembersContract TABLES = new MembersContract();
     private static final Quota RESERVED = new Quota(QuotaRecords.RESERVED_BYTES_PER_DAY, Quota.MAX);
-    private static final int USAGE = TABLES.usage.stateKey(Payer.of("")).get(0);
+
+    /** The first byte of every key in the table of use. */
+    private static final int USAGE_TABLE = TABLES.usage.stateKey(Payer.of("")).get(0);
 
     /** The key of the {@link Directory}, which says among how many organisations room is shared. */
     public static final Bytes DIRECTORY = TABLES.directory.stateKey();
@@ -59,7 +61,7 @@ public final class QuotaState {
 
     /** Whether a key of the contract is that of a payer's use, which nearly every block changes. */
     public static boolean isUsage(Bytes key) {
-        return key.get(0) == USAGE;
+        return key.get(0) == USAGE_TABLE;
     }
 
     private static Limits limits(StateReader state, Payer payer) {

@@ -2,6 +2,8 @@ package org.tallystick.contract.registry;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -46,6 +48,7 @@ public final class RegistryContract extends RecordContract {
     /** Nodes read the state of these themselves, so they change only with the protocol. */
     private static final List<String> FROM_GENESIS = List.of("governance", "members", "registry");
 
+    /** A ledger may add these later, but then they too change only with the protocol. */
     private static final List<String> ADDED_ONCE = List.of("access", "accounts", "attachments");
 
     /** Takes back a release that is not in force yet; only in a proposal. */
@@ -63,7 +66,11 @@ public final class RegistryContract extends RecordContract {
     public record Announce(
             Release release,
             boolean carries,
-            @MaxBytes(MAX_SCHEMA) Bytes schema) implements Call<Void> {}
+            @MaxBytes(MAX_SCHEMA) Bytes schema) implements Call<Void> {
+        boolean hasReleasedSchema() {
+            return Sha256.hash(schema).equals(release.schema());
+        }
+    }
 
     /** The versions in force and to come. */
     public record AllVersions() implements Query<Versions> {}
@@ -79,8 +86,40 @@ public final class RegistryContract extends RecordContract {
      * @param withdrawals the voting keys that have taken an announcement back, once for each time up to twice
      */
     public record Progress(List<PublicKey> carriers, boolean hasSchema, List<PublicKey> withdrawals) {
+        static final Progress NONE = new Progress(List.of(), false, List.of());
+
         boolean mayWithdraw(PublicKey key) {
             return withdrawals.stream().filter(key::equals).count() < MAX_WITHDRAWALS;
+        }
+
+        /** The same without the keys of former validators, so that the lists stay bounded. */
+        Progress countingOnly(ValidatorSet validators) {
+            Predicate<PublicKey> votes = key -> validators.indexOf(key).isPresent();
+            return new Progress(
+                    carriers.stream().filter(votes).toList(),
+                    hasSchema,
+                    withdrawals.stream().filter(votes).toList());
+        }
+
+        Progress announcedBy(PublicKey key) {
+            List<PublicKey> nextCarriers = new ArrayList<>(carriers);
+            nextCarriers.remove(key);
+            nextCarriers.add(key);
+            return new Progress(nextCarriers, hasSchema, withdrawals);
+        }
+
+        Progress withdrawnBy(PublicKey key) {
+            List<PublicKey> nextCarriers = new ArrayList<>(carriers);
+            List<PublicKey> nextWithdrawals = new ArrayList<>(withdrawals);
+            boolean wasCarrier = nextCarriers.remove(key);
+            if (wasCarrier && mayWithdraw(key)) {
+                nextWithdrawals.add(key);
+            }
+            return new Progress(nextCarriers, hasSchema, nextWithdrawals);
+        }
+
+        Progress withSchema() {
+            return new Progress(carriers, true, withdrawals);
         }
     }
 
@@ -138,26 +177,35 @@ public final class RegistryContract extends RecordContract {
     }
 
     private void release(Release release, CallContext context) throws ContractRevert {
-        require(context.sender().equals(GovernanceContract.ACCOUNT), new WrongSender());
+        requireGovernors(context);
         Versions all = RegistryState.versions(context);
-        String name = release.name();
-        int now = release.isProtocol()
+        require(!isPartOfProtocol(release), new PartOfProtocol(release.name()));
+        int inForce = release.isProtocol()
                 ? ((SystemContext) context).config().parameters().protocol()
-                : all.versionOf(name);
-        require(
-                !FROM_GENESIS.contains(name) && (release.version() == 1 || !ADDED_ONCE.contains(name)),
-                new PartOfProtocol(name));
-        require(release.version() > now, new NotNewer(now));
-        int next = all.next(name).map(Release::version).orElse(0);
-        require(next == 0, new ReleaseUnderWay(next));
-        boolean fits = now > 0 || all.inForce().size() + all.coming().size() < Genesis.MAX_CONTRACTS;
-        require(fits && all.coming().size() < MAX_COMING, new RegistryFull());
+                : all.versionOf(release.name());
+        require(release.version() > inForce, new NotNewer(inForce));
+        Optional<Release> underWay = all.next(release.name());
+        if (underWay.isPresent()) {
+            throw new ContractRevert(new ReleaseUnderWay(underWay.get().version()));
+        }
+        boolean addsContract = inForce == 0;
+        boolean hasRoomForContract = all.inForce().size() + all.coming().size() < Genesis.MAX_CONTRACTS;
+        require(!addsContract || hasRoomForContract, new RegistryFull());
+        require(all.coming().size() < MAX_COMING, new RegistryFull());
         versions.set(context, all.with(release));
         context.emit(new Released(release));
     }
 
-    private void cancel(CancelRelease call, CallContext context) throws ContractRevert {
+    private static void requireGovernors(CallContext context) throws ContractRevert {
         require(context.sender().equals(GovernanceContract.ACCOUNT), new WrongSender());
+    }
+
+    private static boolean isPartOfProtocol(Release release) {
+        return FROM_GENESIS.contains(release.name()) || (ADDED_ONCE.contains(release.name()) && release.version() != 1);
+    }
+
+    private void cancel(CancelRelease call, CallContext context) throws ContractRevert {
+        requireGovernors(context);
         Versions all = RegistryState.versions(context);
         Release release = all.next(call.name()).orElseThrow(() -> new ContractRevert(new UnknownRelease(call.name())));
         versions.set(context, all.without(release));
@@ -173,22 +221,12 @@ public final class RegistryContract extends RecordContract {
         String name = call.release().name();
         require(RegistryState.versions(context).coming().contains(call.release()), new UnknownRelease(name));
         Progress before = RegistryState.progress(context, name);
-        List<PublicKey> carriers = new ArrayList<>(before.carriers());
-        carriers.removeIf(
-                other -> other.equals(key) || validators.indexOf(other).isEmpty());
-        if (call.carries()) {
-            carriers.add(key);
-        }
-        List<PublicKey> withdrawals = new ArrayList<>(before.withdrawals());
-        withdrawals.removeIf(other -> validators.indexOf(other).isEmpty());
-        if (!call.carries() && before.carriers().contains(key) && before.mayWithdraw(key)) {
-            withdrawals.add(key);
-        }
-        boolean supplies = !before.hasSchema()
-                && Sha256.hash(call.schema()).equals(call.release().schema());
-        if (supplies) {
+        Progress after = before.countingOnly(validators);
+        after = call.carries() ? after.announcedBy(key) : after.withdrawnBy(key);
+        if (!before.hasSchema() && call.hasReleasedSchema()) {
             schemas.put(context, new Name(name), call.schema());
+            after = after.withSchema();
         }
-        progress.put(context, new Name(name), new Progress(carriers, before.hasSchema() || supplies, withdrawals));
+        progress.put(context, new Name(name), after);
     }
 }

@@ -1,7 +1,6 @@
 package org.tallystick.contract.registry;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,7 +10,6 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.registry.RegistryContract.Announce;
 import org.tallystick.contract.registry.RegistryContract.Name;
 import org.tallystick.contract.registry.RegistryContract.Progress;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -40,7 +38,7 @@ public final class RegistryState {
 
     /** How far the coming version with a name has got. */
     public static Progress progress(StateReader state, String name) {
-        return TABLES.progress.get(state, new Name(name)).orElse(new Progress(List.of(), false, List.of()));
+        return TABLES.progress.get(state, new Name(name)).orElse(Progress.NONE);
     }
 
     /** The schema of a coming version, once it was supplied. */
@@ -70,17 +68,18 @@ public final class RegistryState {
     }
 
     private static boolean isNews(StateReader state, PublicKey key, Announce announce) {
-        boolean hasReleasedSchema =
-                Sha256.hash(announce.schema()).equals(announce.release().schema());
-        if (!versions(state).coming().contains(announce.release())
-                || (announce.schema().size() > 0 && !hasReleasedSchema)) {
+        boolean hasReleasedSchema = announce.hasReleasedSchema();
+        boolean hasOtherBytes = announce.schema().size() > 0 && !hasReleasedSchema;
+        if (!versions(state).coming().contains(announce.release()) || hasOtherBytes) {
             return false;
         }
         Progress before = progress(state, announce.release().name());
         boolean isCarrier = before.carriers().contains(key);
-        return announce.carries()
-                ? !isCarrier || (hasReleasedSchema && !before.hasSchema())
-                : isCarrier && before.mayWithdraw(key);
+        if (!announce.carries()) {
+            return isCarrier && before.mayWithdraw(key);
+        }
+        boolean suppliesSchema = hasReleasedSchema && !before.hasSchema();
+        return !isCarrier || suppliesSchema;
     }
 
     /** The voting key whose account this is. */

@@ -45,14 +45,15 @@ public record Versions(List<InForce> inForce, List<Release> coming) {
     /** The version of a contract that is in force; 0 when the ledger has no such contract. */
     public int versionOf(String name) {
         return inForce.stream()
-                .filter(one -> one.name().equals(name))
+                .filter(contract -> contract.name().equals(name))
                 .mapToInt(InForce::version)
                 .findFirst()
                 .orElse(0);
     }
 
+    /** The coming version with a name. */
     Optional<Release> next(String name) {
-        return coming.stream().filter(one -> one.name().equals(name)).findFirst();
+        return coming.stream().filter(release -> release.name().equals(name)).findFirst();
     }
 
     Versions with(Release release) {
@@ -62,13 +63,14 @@ public record Versions(List<InForce> inForce, List<Release> coming) {
 
     Versions without(Release release) {
         return new Versions(
-                inForce, coming.stream().filter(one -> !one.equals(release)).toList());
+                inForce, coming.stream().filter(other -> !other.equals(release)).toList());
     }
 
+    /** The same with a coming release in force from a height. The protocol is a parameter, and is not listed here. */
     Versions activate(Release release, long since) {
         List<InForce> next = new ArrayList<>(inForce);
         if (!release.isProtocol()) {
-            next.removeIf(one -> one.name().equals(release.name()));
+            next.removeIf(contract -> contract.name().equals(release.name()));
             next.add(new InForce(release.name(), release.version(), Optional.of(release.fingerprint()), since));
         }
         return new Versions(next, without(release).coming());
