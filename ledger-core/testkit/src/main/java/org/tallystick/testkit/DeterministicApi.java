@@ -19,6 +19,7 @@ final class DeterministicApi {
      */
     private static final String TABLE = """
             org.tallystick | contract model codec schema crypto.Sha256
+            org.tallystick.internal | text.Names
             java | math nio.ByteBuffer nio.ByteOrder nio.charset.StandardCharsets time.temporal
             java.util | function regex stream
             java.lang | Boolean Byte CharSequence Comparable Enum Integer Iterable Long Math Number Object Record Runnable Short
