@@ -18,20 +18,31 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.AttachmentStore;
 
-/** Attachments as files in one directory, which is made when the first is written, and never again while this instance is in use. Leave it out of backups and snapshots. */
+/**
+ * Attachments as files in one directory. Leave it out of backups and snapshots. Safe for use by several threads.
+ *
+ * <p>The directory is made when it is first needed. If it disappears later, as when a volume is unmounted, calls fail:
+ * a new, empty directory would let an erasure pass while the files still exist elsewhere.
+ */
 public final class FileAttachmentStore implements AttachmentStore {
-    private static final String DRAFT = ".draft";
-    private static final long MIN_FREE = 256 << 20; // for the ledger, and for erasing
+    /** Ends the name of a file that is still being written. No name of the node has a dot. */
+    private static final String DRAFT_SUFFIX = ".draft";
+
+    /** Begins the names of the attachments' own bytes. Keys and logs have others, and may use the reserve. */
+    private static final String DATA_PREFIX = "data-";
+
+    /** The part of the disk that stays free for the ledger's blocks, and for the files that an erasure rewrites. */
+    private static final long RESERVE_BYTES = 256L * 1024 * 1024;
 
     private final Path directory;
     private final AtomicLong drafts = new AtomicLong();
-    private volatile boolean existed;
+    private volatile boolean hasExisted;
 
     private FileAttachmentStore(Path directory) {
         this.directory = directory.toAbsolutePath();
     }
 
-    /** In a directory of this node alone, which is closed to other users of the machine when the store is opened. */
+    /** A store in a directory of this node alone. Opening it closes the directory to other users of the machine. */
     public static FileAttachmentStore at(Path directory) {
         return new FileAttachmentStore(directory);
     }
@@ -39,13 +50,15 @@ public final class FileAttachmentStore implements AttachmentStore {
     @Override
     public Map<String, Long> open() throws IOException {
         Map<String, Long> sizes = new HashMap<>();
-        existed = !Files.notExists(directory); // one that cannot be looked at is not absent
-        if (existed) { // such as a mount point; the log of readings is not encrypted
-            OwnerOnlyFile.restrict(directory);
+        hasExisted = !Files.notExists(directory); // a directory that cannot be looked at is not absent
+        if (!hasExisted) {
+            return sizes;
         }
-        try (Stream<Path> files = existed ? Files.list(directory) : Stream.empty()) {
+        // It may be a mount point with wide permissions, and the log of readings is not encrypted.
+        OwnerOnlyFile.restrict(directory);
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
-                if (file.toString().endsWith(DRAFT)) {
+                if (file.toString().endsWith(DRAFT_SUFFIX)) {
                     Files.delete(file);
                 } else {
                     sizes.put(file.getFileName().toString(), Files.size(file));
@@ -57,21 +70,14 @@ public final class FileAttachmentStore implements AttachmentStore {
 
     @Override
     public long freeBytes() throws IOException {
-        return Math.max(0, made().toFile().getUsableSpace() - MIN_FREE);
+        return Math.max(0, requireDirectory().toFile().getUsableSpace() - RESERVE_BYTES);
     }
 
     @Override
     public void put(FileContent content) throws IOException {
-        Path draft = made().resolve(drafts.incrementAndGet() + DRAFT);
+        Path draft = requireDirectory().resolve(drafts.incrementAndGet() + DRAFT_SUFFIX);
         try {
-            String name;
-            try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
-                name = content.writeTo(out);
-                if (name.startsWith("data-") && directory.toFile().getUsableSpace() < MIN_FREE) {
-                    throw new IOException("attachments leave 256 MiB of the disk free");
-                }
-                out.getFD().sync();
-            }
+            String name = writeDraft(draft, content);
             Files.move(draft, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | RuntimeException e) {
             Files.deleteIfExists(draft);
@@ -80,13 +86,26 @@ public final class FileAttachmentStore implements AttachmentStore {
         sync(directory);
     }
 
+    /** Writes durably, and returns the name that the content chooses. */
+    private String writeDraft(Path draft, FileContent content) throws IOException {
+        try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
+            String name = content.writeTo(out);
+            if (name.startsWith(DATA_PREFIX) && directory.toFile().getUsableSpace() < RESERVE_BYTES) {
+                throw new IOException("attachments leave 256 MiB of the disk free");
+            }
+            out.getFD().sync();
+            return name;
+        }
+    }
+
     @Override
     public void write(String name, long position, byte[] bytes) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(made().resolve(name).toFile(), "rwd")) {
+        File target = requireDirectory().resolve(name).toFile();
+        try (RandomAccessFile file = new RandomAccessFile(target, "rwd")) { // "d": each write is durable
             file.seek(position);
             file.write(bytes);
         }
-        if (position == 0) {
+        if (position == 0) { // the file may be new, and its name must be durable too
             sync(directory);
         }
     }
@@ -108,22 +127,24 @@ public final class FileAttachmentStore implements AttachmentStore {
             Files.deleteIfExists(directory.resolve(name));
         }
         if (!names.isEmpty()) {
-            sync(made());
+            sync(requireDirectory());
         }
     }
 
-    private Path made() throws IOException {
+    /** Makes the directory if it has never existed, and throws if it has disappeared. */
+    private Path requireDirectory() throws IOException {
         if (!Files.isDirectory(directory)) {
-            if (existed) {
+            if (hasExisted) {
                 throw new NoSuchFileException(directory.toString(), null, "the directory has disappeared");
             }
             OwnerOnlyFile.directory(directory);
             sync(directory.getParent());
         }
-        existed = true;
+        hasExisted = true;
         return directory;
     }
 
+    /** Makes the names in a directory durable. Windows cannot open a directory for that. */
     private static void sync(Path directory) throws IOException {
         if (File.separatorChar == '/') {
             Interrupts.shield(() -> {

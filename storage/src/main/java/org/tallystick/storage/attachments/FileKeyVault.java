@@ -21,62 +21,75 @@ import org.tallystick.spi.storage.KeyVault;
  * snapshot can still keep one; against that, implement {@link KeyVault} on a TPM or HSM.
  */
 public final class FileKeyVault implements KeyVault {
-    private static final int SALT = 16;
+    // The file has the salt, then the sealed root key.
+    private static final int SALT_SIZE = 16;
+    private static final int FILE_SIZE = SALT_SIZE + AesGcm.KEY_SIZE + AesGcm.OVERHEAD;
+
     private static final int ITERATIONS = 100_000;
+
+    /** The number that is authenticated with the sealed key; a vault has only this one record. */
+    private static final int RECORD_NUMBER = 0;
 
     private final Path file;
     private final char[] passphrase;
-    private AesGcm cipher;
+    private AesGcm cipher; // null until it is known; kept, since deriving it is slow and the node asks each second
 
     private FileKeyVault(Path file, char[] passphrase) {
         this.file = file.toAbsolutePath();
         this.passphrase = passphrase.clone();
     }
 
-    /** In a file that is made when the node becomes a holder. */
+    /** A vault in a file, which is made when the node becomes a holder. Copies the passphrase. */
     public static FileKeyVault at(Path file, char[] passphrase) {
         return new FileKeyVault(file, passphrase);
     }
 
     @Override
     public Optional<byte[]> root() throws IOException {
-        if (Files.notExists(file)) { // one that cannot be looked at is not absent
+        if (Files.notExists(file)) { // a file that cannot be looked at is not absent
             return Optional.empty();
         }
-        byte[] all = Arrays.copyOf(Files.readAllBytes(file), SALT + AesGcm.KEY_SIZE + AesGcm.OVERHEAD);
-        AesGcm tried = cipher == null ? derive(Arrays.copyOf(all, SALT)) : cipher;
-        byte[] root = tried.open(0, Arrays.copyOfRange(all, SALT, all.length))
+        byte[] content = Arrays.copyOf(Files.readAllBytes(file), FILE_SIZE); // a short file then fails as a damaged one
+        AesGcm candidate = cipher == null ? derive(Arrays.copyOf(content, SALT_SIZE)) : cipher;
+        byte[] root = candidate
+                .open(RECORD_NUMBER, Arrays.copyOfRange(content, SALT_SIZE, FILE_SIZE))
                 .orElseThrow(() -> new IOException("wrong passphrase for " + file + ", or it is damaged"));
-        cipher = tried;
+        cipher = candidate;
         return Optional.of(root);
     }
 
     @Override
     public void replace(byte[] root) throws IOException {
-        if (root().isPresent()) {
-            try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) {
-                out.seek(SALT);
-                out.write(cipher.seal(0, root));
-            }
+        if (root().isPresent()) { // reading also proves the passphrase, so a wrong one destroys no key
+            overwrite(root);
         } else {
-            byte[] salt = AesGcm.random(SALT);
-            cipher = derive(salt);
-            Files.createDirectories(file.getParent());
-            byte[] sealed = cipher.seal(0, root);
-            OwnerOnlyFile.create(
-                    file,
-                    ByteBuffer.allocate(SALT + sealed.length)
-                            .put(salt)
-                            .put(sealed)
-                            .array(),
-                    JdkProvider.random());
+            create(root);
         }
+    }
+
+    private void overwrite(byte[] root) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) { // "d": each write is durable
+            out.seek(SALT_SIZE);
+            out.write(cipher.seal(RECORD_NUMBER, root));
+        }
+    }
+
+    private void create(byte[] root) throws IOException {
+        byte[] salt = AesGcm.random(SALT_SIZE);
+        cipher = derive(salt);
+        byte[] sealed = cipher.seal(RECORD_NUMBER, root);
+        byte[] content = ByteBuffer.allocate(SALT_SIZE + sealed.length)
+                .put(salt)
+                .put(sealed)
+                .array();
+        Files.createDirectories(file.getParent());
+        OwnerOnlyFile.create(file, content, JdkProvider.random());
     }
 
     private AesGcm derive(byte[] salt) {
         try {
             return new AesGcm(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256", JdkProvider.JCE.get())
-                    .generateSecret(new PBEKeySpec(passphrase, salt, ITERATIONS, 256))
+                    .generateSecret(new PBEKeySpec(passphrase, salt, ITERATIONS, AesGcm.KEY_SIZE * Byte.SIZE))
                     .getEncoded());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has PBKDF2", e);
