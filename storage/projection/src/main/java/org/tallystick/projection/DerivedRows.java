@@ -18,7 +18,12 @@ final class DerivedRows {
     /** The id of the table that says which attachments are erased. */
     static final String ATTACHMENTS = "attachments/entries";
 
+    /** In place of a height: below all blocks. */
+    private static final long NO_HEIGHT = -1;
+
+    /** A sweep repeats all erasures, and so repairs what was done to the host's tables or their guards meanwhile. */
     private static final int RUNS_BETWEEN_SWEEPS = 60;
+
     private static final long POLL_MS = 20;
     private static final int MAX_POLLS = 25;
 
@@ -28,8 +33,9 @@ final class DerivedRows {
     private final ErasureGuard guard;
     private final LongConsumer pauseMillis;
     private final Set<String> awaitedWriters = new HashSet<>();
-    private long awaitedFor = -1; // the height of the last erasure that the guard had when those writers were found
-    private Mark erased = Mark.NONE;
+    private long awaitedFor =
+            NO_HEIGHT; // the height of the last erasure that the guard had when those writers were found
+    private Mark done = Mark.NONE; // the erasures up to here have been carried out
     private Set<String> places = Set.of();
     private int runsUntilSweep;
 
@@ -59,7 +65,7 @@ final class DerivedRows {
         }
     }
 
-    /** Returns a description of each table that no other table has. */
+    /** Guards the tables. Returns for each a description that fits no other table, in this database or another. */
     private static Set<String> install(SqlSession sql, List<Reference> references) throws SQLException {
         sql.lockCatalog();
         if (!sql.exists(sql.prefixed(ErasureGuard.TABLE))) {
@@ -99,83 +105,109 @@ final class DerivedRows {
                     "the database rejects rows of " + entries.name() + ", so erased attachments may be missed",
                     SqlSession.MISMATCH);
         }
-        if (mark.height() < erased.height() || !position.isOnChain(erased)) {
-            erased = Mark.NONE;
+        if (mark.height() < done.height() || !position.isOnChain(done)) {
+            done = Mark.NONE; // the node has lost blocks
         }
-        boolean sweep =
-                --runsUntilSweep < 0 || erased.height() < 0; // it also shows a wrong name before the first erasure
-        if (!sweep && mark.height() == erased.height()) {
+        runsUntilSweep--;
+        // The first run sweeps too, so a wrong name of a table shows before the first erasure.
+        boolean sweep = runsUntilSweep < 0 || !done.hasState();
+        if (!sweep && mark.height() == done.height()) {
             return;
         }
         sql.beginBrief();
-        long newest = sql.query(
-                        "select coalesce(max(e.block_height), -1)" + erasedAfter(entries, erased.height()),
-                        row -> row.getLong(1))
-                .get(0);
-        if (sweep || newest >= 0) {
-            boolean all = sweep || !sql.exists(sql.prefixed(ErasureGuard.TABLE));
-            erase(entries, all ? -1 : erased.height(), newest);
+        long newest = heightOfLastErasure(entries, done.height());
+        if (sweep || newest != NO_HEIGHT) {
+            boolean repeatAll = sweep || !sql.exists(sql.prefixed(ErasureGuard.TABLE));
+            erase(entries, repeatAll ? NO_HEIGHT : done.height(), newest);
         }
         sql.commit();
-        erased = mark;
-        runsUntilSweep = sweep ? RUNS_BETWEEN_SWEEPS : runsUntilSweep;
+        done = mark;
+        if (sweep) {
+            runsUntilSweep = RUNS_BETWEEN_SWEEPS;
+        }
+    }
+
+    /** {@link #NO_HEIGHT} if there is no erasure after that height. */
+    private long heightOfLastErasure(SqlTable entries, long after) throws SQLException {
+        String query = "select coalesce(max(e.block_height), " + NO_HEIGHT + ")" + erasedAfter(entries, after);
+        return sql.queryFirst(query, row -> row.getLong(1)).orElseThrow();
     }
 
     /**
      * Takes the three steps for the erasures after a height.
      *
-     * @param newest the height of the last erasure that has not been carried out, or -1
+     * @param newest the height of the last erasure that has not been carried out, or {@link #NO_HEIGHT}
      */
     private void erase(SqlTable entries, long after, long newest) throws SQLException {
         Set<String> guarded = install(sql, references);
-        String id = "e." + column(entries, "key");
-        String ofErased = erasedAfter(entries, after);
-        String barred = sql.prefixed(ErasureGuard.TABLE);
-        sql.execute("insert into " + barred + " select " + id + ofErased + " and not exists (select 1 from " + barred
-                + " b where b.commitment = " + id + ")");
-        if (after < 0) { // orders of a lost history
-            sql.execute("delete from " + barred + " b where not exists (select 1" + ofErased + " and " + id
-                    + " = b.commitment)");
-        }
+        tellGuards(entries, after);
         sql.commit();
-        if (newest >= 0) {
+        if (newest != NO_HEIGHT) {
             awaitWriters(newest);
         }
         sql.beginBrief();
-        String collation = sql.isPostgres() ? " collate \"default\"" : ""; // so that the host's own applies
-        String commitments =
-                "select " + id + collation + ofErased + " union all select upper(" + id + ")" + collation + ofErased;
+        String commitments = commitmentsInBothCases(entries, after);
         for (Reference reference : references) {
             delete(reference, commitments);
         }
         places = guarded;
     }
 
-    /** Waits briefly. A later call for the same erasures only looks, and not at transactions that have begun since. */
+    /** Adds the commitments that were erased after a height to the table that the guards read. */
+    private void tellGuards(SqlTable entries, long after) throws SQLException {
+        String commitment = commitmentIn(entries);
+        String ofErased = erasedAfter(entries, after);
+        String barred = sql.prefixed(ErasureGuard.TABLE);
+        sql.execute("insert into " + barred + " select " + commitment + ofErased + " and not exists (select 1 from "
+                + barred + " b where b.commitment = " + commitment + ")");
+        if (after == NO_HEIGHT) {
+            // What only an order of a lost history has erased is allowed again.
+            sql.execute("delete from " + barred + " b where not exists (select 1" + ofErased + " and " + commitment
+                    + " = b.commitment)");
+        }
+    }
+
+    /** A query for the commitments that were erased after a height, each in lower and in upper case. */
+    private String commitmentsInBothCases(SqlTable entries, long after) {
+        String commitment = commitmentIn(entries);
+        String collation = sql.isPostgres() ? " collate \"default\"" : ""; // so that the host's own applies
+        String ofErased = collation + erasedAfter(entries, after);
+        return "select " + commitment + ofErased + " union all select upper(" + commitment + ")" + ofErased;
+    }
+
+    /**
+     * Returns when the transactions have ended that were writing when the guards learnt of some erasures. The first call for
+     * these erasures waits briefly. A later one only looks, and ignores transactions that have begun since.
+     */
     private void awaitWriters(long newest) throws SQLException {
-        int polls = 0;
+        int pollsLeft = 0;
         if (awaitedFor != newest) {
             awaitedWriters.clear();
             awaitedWriters.addAll(openWriters());
             awaitedFor = newest;
-            polls = MAX_POLLS;
+            pollsLeft = MAX_POLLS;
         }
-        while (!awaitedWriters.isEmpty()) {
-            Set<String> open = openWriters();
-            if (!open.contains(ErasureGuard.PREPARED)) {
-                awaitedWriters.retainAll(open);
-            }
-            if (awaitedWriters.isEmpty()) {
-                break;
-            } else if (polls-- == 0) {
+        while (isAnAwaitedWriterOpen()) {
+            if (pollsLeft == 0) {
+                List<String> tables = references.stream().map(Reference::table).toList();
                 throw new SQLException(
-                        "a transaction that has written into one of "
-                                + references.stream().map(Reference::table).toList() + " is still open",
-                        SqlSession.MISMATCH);
+                        "a transaction that has written into one of " + tables + " is still open", SqlSession.MISMATCH);
             }
+            pollsLeft--;
             pauseMillis.accept(POLL_MS);
         }
-        awaitedFor = -1;
+        awaitedFor = NO_HEIGHT;
+    }
+
+    private boolean isAnAwaitedWriterOpen() throws SQLException {
+        if (awaitedWriters.isEmpty()) {
+            return false;
+        }
+        Set<String> open = openWriters();
+        if (!open.contains(ErasureGuard.PREPARED)) { // a prepared transaction could be any of them
+            awaitedWriters.retainAll(open);
+        }
+        return !awaitedWriters.isEmpty();
     }
 
     private Set<String> openWriters() throws SQLException {
@@ -187,9 +219,14 @@ final class DerivedRows {
         return writers;
     }
 
+    /** The end of a query, in which {@code e} ranges over the entries that were erased after a height. */
     private static String erasedAfter(SqlTable entries, long height) {
         return " from " + entries.name() + " e where e." + column(entries, "value.erasure")
                 + " is not null and e.block_height > " + height;
+    }
+
+    private static String commitmentIn(SqlTable entries) {
+        return "e." + column(entries, "key");
     }
 
     private static String column(SqlTable table, String path) {
@@ -199,7 +236,7 @@ final class DerivedRows {
     private void delete(Reference reference, String commitments) throws SQLException {
         String rows = " from " + reference.table() + " where " + reference.column() + " in (" + commitments + ")";
         sql.execute("delete" + rows);
-        if (!sql.query("select 1" + rows + " limit 1", row -> true).isEmpty()) {
+        if (sql.finds("select 1" + rows + " limit 1")) {
             throw new SQLException(
                     "rows of erased attachments stay in " + reference.table()
                             + "; remove the trigger or rule that keeps them",

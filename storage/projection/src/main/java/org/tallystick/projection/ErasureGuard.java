@@ -18,16 +18,20 @@ interface ErasureGuard {
     /** The message of a rejection. Its SQL state is that of a check constraint. */
     String REJECTION = "the attachment has been erased, so no row may be derived from it";
 
-    /** Stands for any open transaction whose earlier id is not known. */
+    /** In {@link #openWriters}: a transaction that awaits its commit in two phases, and no longer has its earlier id. */
     String PREPARED = "prepared";
 
+    /** The size of {@link #newId}. */
+    int ID_BYTES = 8;
+
+    /** The guard for the database of a session. */
     static ErasureGuard of(SqlSession sql) {
         return sql.isPostgres() ? new PostgresErasureGuard(sql) : new H2ErasureGuard(sql);
     }
 
     /** A random part for the name of a new trigger. It tells a table from one with the same name in another database. */
     static String newId() {
-        return Bytes.wrap(AesGcm.random(8)).toHex();
+        return Bytes.wrap(AesGcm.random(ID_BYTES)).toHex();
     }
 
     /**

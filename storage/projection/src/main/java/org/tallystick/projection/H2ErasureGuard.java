@@ -11,9 +11,14 @@ import org.h2.api.Trigger;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.DerivedRows.Reference;
 
-/** The guard in H2. A trigger has no arguments there, so its name carries them: the erased commitments, the column, an id. */
+/**
+ * The guard in H2. A trigger has no arguments there, so its name carries them: {@code guard|TABLE|COLUMN|ID}, with the table of
+ * erased commitments, the guarded column, and a random id.
+ */
 final class H2ErasureGuard implements ErasureGuard {
     private static final String SEPARATOR = "|";
+    private static final int PART_WITH_TABLE = 1;
+    private static final int PART_WITH_COLUMN = 2;
     private static final String CHECK_VIOLATION = "23513";
     private static final String UNIQUE_VIOLATION = "23505";
 
@@ -28,32 +33,38 @@ final class H2ErasureGuard implements ErasureGuard {
         requireAdministrator();
         String erased = "\"" + sql.connection().getSchema() + "\"." + sql.prefixed(TABLE);
         String stem = String.join(SEPARATOR, "guard", erased, reference.column().toLowerCase(Locale.ROOT), "");
-        String schema = schemaOf(reference);
-        Optional<String> existing = sql
-                .query(
-                        "select TRIGGER_NAME from INFORMATION_SCHEMA.TRIGGERS where upper(EVENT_OBJECT_SCHEMA) = ?"
-                                + " and upper(EVENT_OBJECT_TABLE) = ? order by 1",
-                        row -> row.getString(1),
-                        schema.toUpperCase(Locale.ROOT),
-                        tableOf(reference))
-                .stream()
+        Optional<String> existing = triggersOn(reference).stream()
                 .filter(name -> name.startsWith(stem))
                 .findFirst();
         String name = existing.orElseGet(() -> stem + ErasureGuard.newId());
         if (existing.isEmpty()) {
-            String qualifier = reference.table().substring(0, reference.table().lastIndexOf('.') + 1);
-            sql.execute(
-                    "create trigger " + qualifier + "\"" + name.replace("\"", "\"\"") + "\" after insert, update on "
-                            + reference.table() + " for each row call '" + H2ErasureTrigger.class.getName() + "'");
+            createTrigger(name, reference);
         }
         return sql.connection().getCatalog() + ", id " + name.substring(stem.length());
+    }
+
+    private List<String> triggersOn(Reference reference) throws SQLException {
+        return sql.query(
+                "select TRIGGER_NAME from INFORMATION_SCHEMA.TRIGGERS where upper(EVENT_OBJECT_SCHEMA) = ?"
+                        + " and upper(EVENT_OBJECT_TABLE) = ? order by 1",
+                row -> row.getString(1),
+                schemaOf(reference),
+                tableOf(reference));
+    }
+
+    /** H2 wants a trigger in the schema of its table. */
+    private void createTrigger(String name, Reference reference) throws SQLException {
+        String schemaWithDot = reference.table().substring(0, reference.table().lastIndexOf('.') + 1);
+        String quotedName = "\"" + name.replace("\"", "\"\"") + "\"";
+        sql.execute("create trigger " + schemaWithDot + quotedName + " after insert, update on " + reference.table()
+                + " for each row call '" + H2ErasureTrigger.class.getName() + "'");
     }
 
     /** H2 shows other users only their own locks, so {@link #openWriters} would find none. */
     private void requireAdministrator() throws SQLException {
         String query =
                 "select 1 from INFORMATION_SCHEMA.USERS where IS_ADMIN and upper(USER_NAME) = upper(current_user)";
-        if (sql.query(query, row -> true).isEmpty()) {
+        if (!sql.finds(query)) {
             throw new SQLException(
                     "connect to H2 as an administrator, since no other user sees the host's open transactions",
                     SqlSession.MISMATCH);
@@ -66,13 +77,16 @@ final class H2ErasureGuard implements ErasureGuard {
                 "select SESSION_ID from INFORMATION_SCHEMA.LOCKS where upper(TABLE_SCHEMA) = ?"
                         + " and upper(TABLE_NAME) = ? and SESSION_ID <> SESSION_ID()",
                 row -> row.getString(1),
-                schemaOf(reference).toUpperCase(Locale.ROOT),
+                schemaOf(reference),
                 tableOf(reference));
     }
 
+    /** In upper case, like {@link #tableOf}: H2 has modes that keep names in any case. */
     private String schemaOf(Reference reference) throws SQLException {
         String[] parts = reference.table().split("\\.", -1);
-        return parts.length > 1 ? parts[parts.length - 2] : sql.connection().getSchema();
+        String schema =
+                parts.length > 1 ? parts[parts.length - 2] : sql.connection().getSchema();
+        return schema.toUpperCase(Locale.ROOT);
     }
 
     private static String tableOf(Reference reference) {
@@ -84,44 +98,56 @@ final class H2ErasureGuard implements ErasureGuard {
 
     /** Public only so that H2 can create it. Databases have this class's name, so it must not change. */
     public static final class H2ErasureTrigger implements Trigger {
+        /** The host has dropped or renamed the column. The trigger then hinders nothing; the next erasure reports it. */
+        private static final int NO_COLUMN = -1;
+
         private String erased;
-        private int column = -1;
+        private int column = NO_COLUMN;
 
         @Override
         public void init(Connection connection, String schema, String trigger, String table, boolean before, int type)
                 throws SQLException {
             String[] parts = trigger.split("\\" + SEPARATOR, -1); // while a table is altered, H2 adds to the first part
-            erased = parts[1];
+            erased = parts[PART_WITH_TABLE];
             try (PreparedStatement select =
                     connection.prepareStatement("select ORDINAL_POSITION from INFORMATION_SCHEMA.COLUMNS"
                             + " where TABLE_SCHEMA = ? and TABLE_NAME = ? and lower(COLUMN_NAME) = ?")) {
-                SqlSession.bind(select, List.of(schema, table, parts[2]));
+                SqlSession.bind(select, List.of(schema, table, parts[PART_WITH_COLUMN]));
                 try (ResultSet found = select.executeQuery()) {
-                    column = found.next() ? found.getInt(1) - 1 : -1;
+                    column = found.next() ? found.getInt(1) - 1 : NO_COLUMN;
                 }
             }
         }
 
         @Override
         public void fire(Connection connection, Object[] before, Object[] after) throws SQLException {
-            if (column >= 0
-                    && after[column] instanceof String value
-                    && value.strip().length() == 2 * Hash.SIZE
-                    && isErased(connection, value.strip().toLowerCase(Locale.ROOT))) {
+            if (column == NO_COLUMN || !(after[column] instanceof String value)) {
+                return;
+            }
+            String commitment = value.strip();
+            boolean canBeCommitment = commitment.length() == 2 * Hash.SIZE;
+            if (canBeCommitment && isErased(connection, commitment.toLowerCase(Locale.ROOT))) {
                 throw new SQLException(REJECTION, CHECK_VIOLATION, Integer.parseInt(CHECK_VIOLATION));
             }
         }
 
         private boolean isErased(Connection connection, String commitment) throws SQLException {
-            if (connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED) {
-                try (PreparedStatement select =
-                        connection.prepareStatement("select 1 from " + erased + " where commitment = ?")) {
-                    select.setString(1, commitment);
-                    try (ResultSet found = select.executeQuery()) {
-                        return found.next();
-                    }
+            boolean seesNewRows = connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED;
+            return seesNewRows ? isListed(connection, commitment) : collides(connection, commitment);
+        }
+
+        private boolean isListed(Connection connection, String commitment) throws SQLException {
+            try (PreparedStatement select =
+                    connection.prepareStatement("select 1 from " + erased + " where commitment = ?")) {
+                select.setString(1, commitment);
+                try (ResultSet found = select.executeQuery()) {
+                    return found.next();
                 }
             }
+        }
+
+        /** Tries an insert and undoes it. The primary key also knows the rows that this transaction's snapshot lacks. */
+        private boolean collides(Connection connection, String commitment) throws SQLException {
             try {
                 update(connection, "insert into " + erased + " values (?)", commitment);
             } catch (SQLException e) {

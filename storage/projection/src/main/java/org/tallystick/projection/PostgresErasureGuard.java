@@ -10,6 +10,9 @@ import org.tallystick.projection.DerivedRows.Reference;
 
 /** The guard in PostgreSQL. It covers a table with its partitions and children, as a delete does. */
 final class PostgresErasureGuard implements ErasureGuard {
+    private static final int COLUMN_HASH_DIGITS = 8;
+
+    /** Begins a query with the table {@code family}: the object ids of the first parameter's table and all its descendants. */
     private static final String FAMILY = "with recursive family (id) as (select ?::regclass::oid"
             + " union select inhrelid from pg_inherits join family on inhparent = id) ";
 
@@ -22,8 +25,8 @@ final class PostgresErasureGuard implements ErasureGuard {
     @Override
     public String install(Reference reference) throws SQLException {
         String column = reference.column().toLowerCase(Locale.ROOT);
-        String stem =
-                sql.prefixed("guard_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, 8) + "_");
+        String columnHash = Sha256.hash(Bytes.utf8(column)).toHex().substring(0, COLUMN_HASH_DIGITS);
+        String stem = sql.prefixed("guard_" + columnHash + "_");
         Optional<String> existing = first(
                 "select tgname from pg_trigger where tgrelid = ?::regclass and starts_with(tgname, ?) order by 1",
                 reference.table(),
@@ -44,11 +47,11 @@ final class PostgresErasureGuard implements ErasureGuard {
                     + " for each row execute function " + name + "()");
         }
         requireEnabled(reference, name);
-        // A copy of the database has the same trigger, but another name or other object ids. A standby has the same of
-        // all.
-        return first("select current_database() || ', object ' || ?::regclass::oid", reference.table())
-                        .orElseThrow()
-                + ", id " + name.substring(stem.length());
+        // A copy of the database has the same trigger, but another name or other object ids.
+        // A standby has the same of all three, and so counts as the same place.
+        String place = first("select current_database() || ', object ' || ?::regclass::oid", reference.table())
+                .orElseThrow();
+        return place + ", id " + name.substring(stem.length());
     }
 
     /** The trigger's function. It runs with its owner's rights, so other users of the table need none on ours. */
@@ -77,6 +80,7 @@ final class PostgresErasureGuard implements ErasureGuard {
         end $$""", name, column, erased, REJECTION);
     }
 
+    /** A table of the family that lacks the trigger. */
     private Optional<String> unguarded(Reference reference, String trigger) throws SQLException {
         return first(
                 FAMILY + "select id::regclass::text from family"
@@ -110,6 +114,6 @@ final class PostgresErasureGuard implements ErasureGuard {
     }
 
     private Optional<String> first(String query, Object... values) throws SQLException {
-        return sql.query(query, row -> row.getString(1), values).stream().findFirst();
+        return sql.queryFirst(query, row -> row.getString(1), values);
     }
 }

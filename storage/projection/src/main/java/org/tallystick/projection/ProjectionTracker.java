@@ -53,6 +53,11 @@ final class ProjectionTracker {
             Map<String, SqlTable> tables,
             Map<String, Long> rejected) {
         static final Status UNKNOWN = new Status(Mark.NONE, Set.of(), false, Optional.empty(), Map.of(), Map.of());
+
+        /** The same after a step that has failed. */
+        Status failing(String description) {
+            return new Status(verified, places, false, Optional.of(description), tables, rejected);
+        }
     }
 
     ProjectionTracker(
@@ -75,6 +80,7 @@ final class ProjectionTracker {
         writer.checkTables();
     }
 
+    /** Runs one transaction of the writer, and then the erasures that its blocks order. */
     Status step() throws SQLException {
         SqlWriter.Step step = writer.step();
         Mark stored = step.mark();
@@ -85,7 +91,7 @@ final class ProjectionTracker {
         } else if (position.isOnChain(stored)) {
             awaited = Optional.empty();
             verify(stored, step);
-        } else if (stored.height() >= 0) {
+        } else if (stored.hasState()) {
             verified = Mark.NONE;
             problem = Optional.of("the database has another block " + stored.height()
                     + " than this node; it is rebuilt as soon as the node is in step with the validators");
@@ -99,6 +105,10 @@ final class ProjectionTracker {
                 step.rejected());
     }
 
+    /**
+     * Returns the problem, if there is one. A node that is always a little behind never meets the database's present position.
+     * So this remembers one position, and verifies that when the node has reached it.
+     */
     private Optional<String> whileAhead(SqlWriter.Step step, long head) throws SQLException {
         if (awaited.isPresent() && awaited.get().furthest() <= head) {
             if (position.isOnChain(awaited.get())) {
@@ -110,14 +120,16 @@ final class ProjectionTracker {
             awaited = Optional.of(step.mark());
             awaitedSince = nanoTime.getAsLong();
         }
-        if (position.isOnChain(verified) && nanoTime.getAsLong() - awaitedSince < AHEAD_GRACE_NANOS) {
+        if (!position.isOnChain(verified)) {
+            verified = Mark.NONE;
+        } else if (nanoTime.getAsLong() - awaitedSince < AHEAD_GRACE_NANOS) {
             return Optional.empty();
         }
-        verified = position.isOnChain(verified) ? verified : Mark.NONE;
         return Optional.of("the database has block " + step.mark().furthest() + ", but this node only block " + head
                 + "; if the ledger has lost blocks, the database is rebuilt with the next block");
     }
 
+    /** Makes a mark the verified one, unless derived rows of its erasures cannot be deleted. */
     private void verify(Mark mark, SqlWriter.Step step) throws SQLException {
         try {
             derived.eraseUpTo(mark, writer.tables(), step.rejected());

@@ -26,7 +26,9 @@ final class RejectedRows {
 
     private final SqlSession sql;
     private final String name;
-    private String lastTable = ""; // with the next field, where the next attempts go on
+
+    // The next attempts go on after this table and key.
+    private String lastTable = "";
     private Bytes lastKey = Bytes.EMPTY;
 
     /** A row to write. */
@@ -103,18 +105,20 @@ final class RejectedRows {
     }
 
     private static Change read(ResultSet found) throws SQLException {
-        Bytes key = Bytes.wrap(found.getBytes(2));
-        if (found.getString(3) == null) {
-            return new Change(found.getString(1), key, Optional.empty());
+        Bytes key = Bytes.wrap(found.getBytes("row_key"));
+        boolean isRemoval = found.getString("contract") == null;
+        if (isRemoval) {
+            return new Change(found.getString("table_name"), key, Optional.empty());
         }
         Row row = new Row(
                 key,
-                Bytes.wrap(found.getBytes(5)),
-                found.getLong(6),
-                Optional.ofNullable(found.getString(7)).map(Hash::fromHex),
-                Optional.ofNullable(found.getObject(8, Long.class)).map(Instant::ofEpochMilli),
-                Optional.ofNullable(found.getString(9)).map(AccountId::fromHex));
-        SqlTable.Source source = new SqlTable.Source(found.getString(3), found.getString(4));
-        return new Change(found.getString(1), key, Optional.of(new Put(source, row)));
+                Bytes.wrap(found.getBytes("row_value")),
+                found.getLong("block_height"),
+                Optional.ofNullable(found.getString("transaction_id")).map(Hash::fromHex),
+                Optional.ofNullable(found.getObject("block_time_ms", Long.class))
+                        .map(Instant::ofEpochMilli),
+                Optional.ofNullable(found.getString("transaction_sender")).map(AccountId::fromHex));
+        SqlTable.Source source = new SqlTable.Source(found.getString("contract"), found.getString("record_name"));
+        return new Change(found.getString("table_name"), key, Optional.of(new Put(source, row)));
     }
 }

@@ -31,7 +31,7 @@ import org.tallystick.projection.RejectedRows.Put;
 final class RowWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RowWriter.class);
     private static final int MAX_BUFFERED_BYTES = 4 << 20;
-    private static final int BYTES_PER_VALUE = 100;
+    private static final int BYTES_PER_VALUE = 100; // an estimate of the heap that a value takes beside its content
     private static final int KEYS_PER_QUERY = 10_000;
 
     private final SqlSession sql;
@@ -41,10 +41,13 @@ final class RowWriter {
     private final Map<String, List<Pending>> puts = new TreeMap<>();
     private final Map<String, List<Pending>> removals = new TreeMap<>();
     private final Set<String> withRejections = new HashSet<>();
-    private long buffered;
+    private long bufferedBytes;
 
     /** A change with the values of its statement. */
     private record Pending(Change change, List<Object> values) {}
+
+    /** A row that a table has; it is quarantined if a change of it has been rejected. */
+    private record StoredRow(Bytes key, long height, boolean quarantined) {}
 
     /** For one transaction. */
     RowWriter(SqlSession sql, Map<String, SqlTable> tables, RejectedRows rejected, BooleanSupplier cancelled)
@@ -66,44 +69,51 @@ final class RowWriter {
         buffer(removals, new Pending(new Change(table.name(), key, Optional.empty()), List.of(key.toArray())));
     }
 
-    private void buffer(Map<String, List<Pending>> kind, Pending pending) {
-        kind.computeIfAbsent(pending.change().table(), unused -> new ArrayList<>())
+    private void buffer(Map<String, List<Pending>> batchesByTable, Pending pending) {
+        batchesByTable
+                .computeIfAbsent(pending.change().table(), unused -> new ArrayList<>())
                 .add(pending);
-        for (Object value : pending.values()) {
-            buffered += BYTES_PER_VALUE;
-            if (value instanceof String text) {
-                buffered += text.length();
-            } else if (value instanceof byte[] bytes) {
-                buffered += 2L * bytes.length;
-            }
-        }
-        if (buffered > MAX_BUFFERED_BYTES) {
+        bufferedBytes +=
+                pending.values().stream().mapToLong(RowWriter::estimatedBytes).sum();
+        if (bufferedBytes > MAX_BUFFERED_BYTES) {
             flush();
         }
     }
 
+    private static long estimatedBytes(Object value) {
+        if (value instanceof String text) {
+            return (long) BYTES_PER_VALUE + text.length();
+        } else if (value instanceof byte[] bytes) {
+            return BYTES_PER_VALUE + 2L * bytes.length; // the change has them too
+        }
+        return BYTES_PER_VALUE;
+    }
+
     /** Removes the rows from a key on whose height is obsolete, except those whose replacement has been rejected. */
     void removeObsolete(SqlTable table, Bytes firstKey, LongPredicate obsolete) throws SQLException {
-        record Found(Bytes key, long height, boolean quarantined) {}
         flush();
-        Bytes from = firstKey;
-        List<Found> page;
-        do {
-            page = sql.query(
-                    "select t.row_key, t.block_height, exists (select 1 from " + sql.prefixed(RejectedRows.TABLE)
-                            + " r where r.table_name = ? and r.row_key = t.row_key) from " + table.name()
-                            + " t where t.row_key >= ? order by t.row_key limit " + (KEYS_PER_QUERY + 1),
-                    row -> new Found(Bytes.wrap(row.getBytes(1)), row.getLong(2), row.getBoolean(3)),
-                    table.name(),
-                    from.toArray());
-            for (Found row : page.subList(0, Math.min(page.size(), KEYS_PER_QUERY))) {
-                if (obsolete.test(row.height()) && !row.quarantined()) {
-                    remove(table, row.key());
-                }
-            }
+        Optional<Bytes> from = Optional.of(firstKey);
+        while (from.isPresent()) {
+            // One row more than a page tells whether another page follows, and where it begins.
+            List<StoredRow> found = storedRows(table, from.get(), KEYS_PER_QUERY + 1);
+            found.stream()
+                    .limit(KEYS_PER_QUERY)
+                    .filter(row -> obsolete.test(row.height()) && !row.quarantined())
+                    .forEachOrdered(row -> remove(table, row.key()));
             flush();
-            from = page.isEmpty() ? from : page.get(page.size() - 1).key();
-        } while (page.size() > KEYS_PER_QUERY);
+            from = found.stream().skip(KEYS_PER_QUERY).findFirst().map(StoredRow::key);
+        }
+    }
+
+    private List<StoredRow> storedRows(SqlTable table, Bytes firstKey, int limit) throws SQLException {
+        String isQuarantined = "exists (select 1 from " + sql.prefixed(RejectedRows.TABLE)
+                + " r where r.table_name = ? and r.row_key = t.row_key)";
+        return sql.query(
+                "select t.row_key, t.block_height, " + isQuarantined + " from " + table.name()
+                        + " t where t.row_key >= ? order by t.row_key limit " + limit,
+                row -> new StoredRow(Bytes.wrap(row.getBytes(1)), row.getLong(2), row.getBoolean(3)),
+                table.name(),
+                firstKey.toArray());
     }
 
     /** Tries some rejected changes again. */
@@ -134,20 +144,23 @@ final class RowWriter {
             throw new LedgerClosedException();
         }
         try {
-            for (Map<String, List<Pending>> kind : List.of(removals, puts)) {
-                for (Map.Entry<String, List<Pending>> batch : kind.entrySet()) {
-                    if (withRejections.contains(batch.getKey())) {
-                        rejected.dropReplacedBy(
-                                batch.getValue().stream().map(Pending::change).toList());
-                    }
-                    writeOrQuarantine(tablesByName.get(batch.getKey()), batch.getValue());
-                }
-                kind.clear();
-            }
+            send(removals);
+            send(puts);
         } catch (SQLException e) {
             throw new LedgerException("rows cannot be written", e);
         }
-        buffered = 0;
+        bufferedBytes = 0;
+    }
+
+    private void send(Map<String, List<Pending>> batchesByTable) throws SQLException {
+        for (Map.Entry<String, List<Pending>> batch : batchesByTable.entrySet()) {
+            if (withRejections.contains(batch.getKey())) {
+                rejected.dropReplacedBy(
+                        batch.getValue().stream().map(Pending::change).toList());
+            }
+            writeOrQuarantine(tablesByName.get(batch.getKey()), batch.getValue());
+        }
+        batchesByTable.clear();
     }
 
     /** Halves a batch that fails until it has the rows that cause it. */
@@ -170,6 +183,7 @@ final class RowWriter {
         rejected.add(batch.get(0).change(), rejection.get().getSQLState());
     }
 
+    /** Writes a batch of only puts or only removals. If a row is rejected, it undoes the batch and returns the failure. */
     private Optional<SQLException> attempt(SqlTable table, List<Pending> batch) throws SQLException {
         List<List<Object>> values = batch.stream().map(Pending::values).toList();
         Savepoint before = sql.connection().setSavepoint();

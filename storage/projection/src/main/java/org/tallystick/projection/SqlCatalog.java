@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +32,8 @@ final class SqlCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(SqlCatalog.class);
     private static final int MAX_NAME = 52; // PostgreSQL has 63; the rest is for numbers
     private static final int MAX_COLUMNS = 200; // a row of PostgreSQL has 8 KiB, and a value can need 24 bytes there
+    private static final int INDEX_HASH_DIGITS = 6;
+    private static final String NAMES = "names";
     private static final String TABLES = ""; // in place of a table's name, for the names of the tables themselves
     private static final String NAMES_COLUMNS =
             "table_name varchar, field varchar, sql_name varchar not null, primary key (table_name, field)";
@@ -84,16 +85,14 @@ final class SqlCatalog {
         requireNames();
         createOwn(SqlPosition.BLOCKS, SqlPosition.BLOCKS_COLUMNS);
         createOwn(RejectedRows.TABLE, RejectedRows.COLUMNS);
-        createOwn("names", NAMES_COLUMNS);
+        createOwn(NAMES, NAMES_COLUMNS);
     }
 
     /** Without the names its tables would count as the host's: they would stand still, and new ones be filled beside them. */
     private void requireNames() throws SQLException {
-        if (!sql.exists(sql.prefixed("names"))
-                && !sql.query("select 1 from " + sql.prefixed(SqlPosition.TABLE), row -> true)
-                        .isEmpty()) {
+        if (!sql.exists(sql.prefixed(NAMES)) && sql.finds("select 1 from " + sql.prefixed(SqlPosition.TABLE))) {
             throw new SQLException(
-                    sql.prefixed("names") + " is missing; restore it, or drop all tables with its prefix",
+                    sql.prefixed(NAMES) + " is missing; restore it, or drop all tables with its prefix",
                     SqlSession.MISMATCH);
         }
     }
@@ -101,17 +100,21 @@ final class SqlCatalog {
     private void createOwn(String table, String columns) throws SQLException {
         if (!sql.exists(sql.prefixed(table))) {
             if (!table.equals(SqlPosition.TABLE)) {
-                SqlPosition.forget(sql, true);
+                SqlPosition.forget(sql, true); // in a database that is not new, its contents have been lost
             }
             sql.execute("create table " + sql.prefixed(table) + " (" + columns + ")");
         }
     }
 
     private void readNames() throws SQLException {
-        List<List<String>> rows = sql.query(
-                "select table_name, field, sql_name from " + sql.prefixed("names") + " order by sql_name",
-                row -> List.of(row.getString(1), row.getString(2), row.getString(3)));
-        rows.forEach(row -> namesIn(row.get(0)).put(row.get(1), snake(row.get(2))));
+        record Name(String table, String id, String sqlName) {}
+        List<Name> stored = sql.query(
+                "select table_name, field, sql_name from " + sql.prefixed(NAMES) + " order by sql_name",
+                row -> new Name(row.getString("table_name"), row.getString("field"), row.getString("sql_name")));
+        for (Name name : stored) {
+            // Names become part of statements, so even stored ones are reduced to harmless characters.
+            namesIn(name.table()).put(name.id(), snakeCase(name.sqlName()));
+        }
     }
 
     private void add(SchemaDecoder decoder) throws SQLException {
@@ -131,49 +134,61 @@ final class SqlCatalog {
     private void addEvents(String id, Optional<SchemaDecoder> decoder, Stream<SqlColumn> fields) throws SQLException {
         Stream<SqlColumn> ofEveryEvent =
                 Stream.of(SqlColumn.HEIGHT, SqlColumn.TIME, SqlColumn.TRANSACTION, SqlColumn.SENDER);
-        String wish = (id.equals(SqlTable.OTHER_EVENTS) ? "other" : id) + "_events";
-        add(id, wish, decoder, Stream.concat(ofEveryEvent, fields));
+        String preferred = (id.equals(SqlTable.OTHER_EVENTS) ? "other" : id) + "_events";
+        add(id, preferred, decoder, Stream.concat(ofEveryEvent, fields));
     }
 
-    /** Names are recorded first, because H2 commits with each change of a table. */
-    private void add(String id, String wish, Optional<SchemaDecoder> decoder, Stream<SqlColumn> wanted)
+    /** Creates or completes one table. Names are recorded first, because H2 commits with each change of a table. */
+    private void add(String id, String preferred, Optional<SchemaDecoder> decoder, Stream<SqlColumn> wanted)
             throws SQLException {
         List<SqlColumn> fields = wanted.distinct().toList();
-        String table = name(TABLES, id, sql.prefixed(wish), Set.of());
+        String table = name(TABLES, id, sql.prefixed(preferred), Set.of());
         Set<String> present = sql.exists(table) ? sql.columnsOf(table) : Set.of();
-        Map<String, String> columns = namesIn(table);
-        Map<String, SqlColumn> missing = new LinkedHashMap<>();
-        boolean lost = fields.stream()
-                .map(field -> columns.get(field.id()))
-                .anyMatch(column -> column != null && !present.contains(column));
-        if (lost) {
+        if (hasLostAColumn(table, fields, present)) {
             LOG.warn("the table {} or one of its columns has been dropped, and is written again", table);
             SqlPosition.forget(sql, SqlTable.isLog(id));
         }
+        Map<String, SqlColumn> missing = nameMissingColumns(table, fields, present);
+        boolean isNew = present.isEmpty();
+        create(table, isNew, missing);
+        if (isNew && id.equals(DerivedRows.ATTACHMENTS)) {
+            index(table, "block_height"); // for finding the latest erasures
+        }
+        Map<String, String> usable = new LinkedHashMap<>(namesIn(table));
+        usable.values().removeIf(column -> !present.contains(column) && !missing.containsKey(column));
+        tables.put(id, new SqlTable(table, SqlTable.isLog(id), decoder, fields, usable));
+    }
+
+    /** Whether a field has been given a column that the table no longer has. */
+    private boolean hasLostAColumn(String table, List<SqlColumn> fields, Set<String> present) {
+        return fields.stream()
+                .map(field -> namesIn(table).get(field.id()))
+                .anyMatch(column -> column != null && !present.contains(column));
+    }
+
+    /** Names the fields as far as the limit of columns allows. Returns, by their names, those that the table lacks. */
+    private Map<String, SqlColumn> nameMissingColumns(String table, List<SqlColumn> fields, Set<String> present)
+            throws SQLException {
+        Map<String, String> named = namesIn(table);
+        Map<String, SqlColumn> missing = new LinkedHashMap<>();
         for (SqlColumn field : fields) {
-            if (columns.containsKey(field.id()) || columns.size() < MAX_COLUMNS) {
-                String column = name(table, field.id(), field.wish(), present);
+            if (named.containsKey(field.id()) || named.size() < MAX_COLUMNS) {
+                String column = name(table, field.id(), field.preferredName(), present);
                 if (!present.contains(column)) {
                     missing.putIfAbsent(column, field);
                 }
             }
         }
-        create(table, present.isEmpty(), missing);
-        if (present.isEmpty() && id.equals(DerivedRows.ATTACHMENTS)) {
-            index(table, "block_height");
-        }
-        Map<String, String> usable = new LinkedHashMap<>(columns);
-        usable.values().removeIf(column -> !present.contains(column) && !missing.containsKey(column));
-        tables.put(id, new SqlTable(table, SqlTable.isLog(id), decoder, fields, usable));
+        return missing;
     }
 
     private void create(String table, boolean isNew, Map<String, SqlColumn> columns) throws SQLException {
         List<String> definitions = new ArrayList<>();
         columns.forEach((name, field) -> definitions.add(definition(name, field)));
         if (isNew) {
-            sql.execute("create table " + table + " ("
-                    + definitions.stream().map(column -> column + ", ").collect(Collectors.joining())
-                    + "row_key bytea primary key, row_value bytea not null)");
+            definitions.add("row_key bytea primary key");
+            definitions.add("row_value bytea not null");
+            sql.execute("create table " + table + " (" + String.join(", ", definitions) + ")");
         } else {
             for (String definition : definitions) {
                 sql.execute("alter table " + table + " add column " + definition);
@@ -187,7 +202,7 @@ final class SqlCatalog {
     }
 
     private void index(String table, String column) throws SQLException {
-        String index = table + "_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, 6);
+        String index = table + "_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, INDEX_HASH_DIGITS);
         sql.execute("create index if not exists " + index + " on " + table + " (" + column + ")");
     }
 
@@ -217,23 +232,29 @@ final class SqlCatalog {
      *
      * @param present the table's columns
      */
-    private String name(String table, String id, String wish, Set<String> present) throws SQLException {
+    private String name(String table, String id, String preferred, Set<String> present) throws SQLException {
         Map<String, String> taken = namesIn(table);
         if (!taken.containsKey(id)) {
-            String plain = snake(wish).substring(0, Math.min(snake(wish).length(), MAX_NAME));
-            String name = RESERVED.matcher(plain).matches() ? plain + "_" : plain;
-            for (int number = 2;
-                    taken.containsValue(name) || present.contains(name) || (table.equals(TABLES) && sql.exists(name));
-                    number++) {
-                name = plain + "_" + number;
+            String full = snakeCase(preferred);
+            String stem = full.substring(0, Math.min(full.length(), MAX_NAME));
+            String name = RESERVED.matcher(stem).matches() ? stem + "_" : stem;
+            for (int number = 2; isInUse(name, table, present); number++) {
+                name = stem + "_" + number;
             }
             taken.put(id, name);
-            sql.execute("insert into " + sql.prefixed("names") + " values (?, ?, ?)", table, id, name);
+            sql.execute("insert into " + sql.prefixed(NAMES) + " values (?, ?, ?)", table, id, name);
         }
         return taken.get(id);
     }
 
-    private static String snake(String name) {
+    private boolean isInUse(String name, String table, Set<String> present) throws SQLException {
+        if (namesIn(table).containsValue(name)) {
+            return true;
+        }
+        return table.equals(TABLES) ? sql.exists(name) : present.contains(name);
+    }
+
+    private static String snakeCase(String name) {
         return name.replaceAll("([a-z0-9])([A-Z])", "$1_$2")
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]", "_");

@@ -37,6 +37,8 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
     static final SqlColumn TRANSACTION = new SqlColumn("transaction", FieldType.Basic.HASH);
     static final SqlColumn SENDER = new SqlColumn("sender", FieldType.Basic.ACCOUNT);
 
+    private static final int MILLI_DIGITS = 3;
+    private static final int NANO_DIGITS = 9;
     private static final int MAX_PATH_IN_ID = 600; // an id is part of a primary key, which PostgreSQL limits
 
     SqlColumn(String path, FieldType type) {
@@ -90,8 +92,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
 
     private Object jdbc(Object value) {
         if (value instanceof Instant time) {
-            Instant held = time.isBefore(ValueJson.MIN_DATE) ? ValueJson.MIN_DATE : time;
-            return (held.isAfter(ValueJson.MAX_DATE) ? ValueJson.MAX_DATE : held).atOffset(ZoneOffset.UTC);
+            return nearestTimestamp(time).atOffset(ZoneOffset.UTC);
         } else if (value instanceof Amount amount) {
             return amount.units();
         } else if (value instanceof Bytes bytes) {
@@ -100,6 +101,13 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
             return JsonText.compact(ValueJson.write(type, value));
         }
         return value instanceof Long ? value : ValueJson.scalar(value);
+    }
+
+    private static Instant nearestTimestamp(Instant time) {
+        if (time.isBefore(ValueJson.MIN_DATE)) {
+            return ValueJson.MIN_DATE;
+        }
+        return time.isAfter(ValueJson.MAX_DATE) ? ValueJson.MAX_DATE : time;
     }
 
     /**
@@ -121,6 +129,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
                 throw new IllegalArgumentException("expected a list in JSON: " + e.getMessage(), e);
             }
         }
+        // An amount may be compared with a number that is no amount, such as a negative one.
         Object value = ValueJson.parse(type == FieldType.Basic.AMOUNT ? FieldType.Basic.LONG : type, text);
         requireKnownConstants(type, value);
         return inMillis ? millis((Instant) value) : jdbc(value);
@@ -150,9 +159,8 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
 
     /** A filter may name a time between two milliseconds, or beyond those of a long. */
     private static Number millis(Instant time) {
-        BigDecimal exact = BigDecimal.valueOf(time.getEpochSecond())
-                .scaleByPowerOfTen(3)
-                .add(BigDecimal.valueOf(time.getNano(), 6));
+        BigDecimal ofSeconds = BigDecimal.valueOf(time.getEpochSecond()).scaleByPowerOfTen(MILLI_DIGITS);
+        BigDecimal exact = ofSeconds.add(BigDecimal.valueOf(time.getNano(), NANO_DIGITS - MILLI_DIGITS));
         if (exact.compareTo(BigDecimal.valueOf(exact.longValue())) == 0) {
             return exact.longValue(); // an index serves only this type
         }
@@ -180,7 +188,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return isText() ? text : parse(text);
     }
 
-    /** Stays the same in all versions of a contract. */
+    /** Identifies the column in the catalog. It stays the same in all versions of a contract, and must never change. */
     String id() {
         String bounded = path.length() <= MAX_PATH_IN_ID
                 ? path
@@ -223,18 +231,18 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
      * list in it can exceed what an index of PostgreSQL holds.
      */
     boolean isIndexed() {
-        return (path.startsWith("key") && !(type instanceof FieldType.Sequence))
-                || equals(TIME)
-                || (type == FieldType.Basic.ACCOUNT && !equals(SENDER));
+        boolean isPartOfKey = path.startsWith("key") && !(type instanceof FieldType.Sequence);
+        boolean isAccount = type == FieldType.Basic.ACCOUNT && !equals(SENDER);
+        return isPartOfKey || isAccount || equals(TIME);
     }
 
     /** The name that the column should have, if it is free. */
-    String wish() {
+    String preferredName() {
         String name = switch (path) {
             case "height", "time" -> "block_" + path;
             case "transaction" -> "transaction_id";
             case "sender" -> "transaction_sender";
-            case "key", "value" ->
+            case "key", "value" -> // no record, so it has no field to be named after
                 type == FieldType.Basic.ACCOUNT || type == FieldType.Basic.AMOUNT
                         ? type.toString()
                         : path.replace("key", "id");

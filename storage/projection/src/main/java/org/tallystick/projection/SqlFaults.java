@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 final class SqlFaults {
     /**
      * The states of connection, transaction, rights, syntax, resources, locks, operator and storage. Those that begin with 9 or
-     * HY are H2's own.
+     * HY are H2's own. A failure without a state counts as one of these.
      */
     private static final Pattern OF_THE_DATABASE =
             Pattern.compile("(08|0A|25|26|28|3[BDF]|40|42|53|55|57|58|72|F0|9.|HY).*|XX00[12]|");
@@ -16,15 +16,19 @@ final class SqlFaults {
     /** H2's states for a value that a function does not take, a trigger's exception, and a subquery with several rows. */
     private static final Pattern OF_A_ROW_IN_H2 = Pattern.compile("900(03|04|08|14|44|53|56)|90105");
 
+    /** An undefined table and an undefined column in PostgreSQL, and either in H2. */
+    private static final Pattern MISSING_OBJECT = Pattern.compile("42P01|42703|42S.*");
+
     private SqlFaults() {}
 
     /** Whether the values of one row can cause a failure. A trigger or function of the host can raise any state. */
     static boolean canBeOfOneRow(SQLException fault) {
-        String state = Objects.requireNonNullElse(fault.getSQLState(), "");
+        String state = stateOf(fault);
         return !OF_THE_DATABASE.matcher(state).matches()
                 || OF_A_ROW_IN_H2.matcher(state).matches();
     }
 
+    /** A text that quotes no value and no address. */
     static String describe(Throwable fault) {
         if (!(fault instanceof SQLException sql)) {
             return fault.getCause() instanceof SQLException cause
@@ -40,7 +44,11 @@ final class SqlFaults {
 
     /** Whether a table or column that a statement names is missing. */
     static boolean isMissingObject(SQLException fault) {
-        return Objects.requireNonNullElse(fault.getSQLState(), "").matches("42P01|42703|42S.*");
+        return MISSING_OBJECT.matcher(stateOf(fault)).matches();
+    }
+
+    private static String stateOf(SQLException fault) {
+        return Objects.requireNonNullElse(fault.getSQLState(), "");
     }
 
     private static String meaning(String state) {

@@ -1,5 +1,6 @@
 package org.tallystick.projection;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class SqlPosition {
     private final Ledger ledger;
 
     /**
-     * A position.
+     * How far the tables of state and the logs of events have been written.
      *
      * @param height of the last block of the tables, or -1 when they must be filled
      * @param hash of that block
@@ -34,6 +35,11 @@ final class SqlPosition {
      */
     record Mark(long height, Hash hash, long events, long skipped, boolean soleValidator) {
         static final Mark NONE = new Mark(-1, Hash.ZERO, -1, 0, false);
+
+        /** False while the tables must be filled with the whole state. */
+        boolean hasState() {
+            return height >= 0;
+        }
 
         /** The last block of tables or logs. The logs are further only while the tables must be filled. */
         long furthest() {
@@ -75,7 +81,9 @@ final class SqlPosition {
             return stored.get();
         }
         sql.execute(
-                "insert into " + sql.prefixed(TABLE) + " values (1, ?, -1, ?, 0, 0, false)",
+                "insert into " + sql.prefixed(TABLE)
+                        + " (id, chain_id, block_height, block_hash, events_height, skipped_blocks, sole_validator)"
+                        + " values (1, ?, -1, ?, 0, 0, false)",
                 ledger.chainId().toHex(),
                 Hash.ZERO.toHex());
         return Mark.NONE.withEvents(0, 0);
@@ -83,16 +91,20 @@ final class SqlPosition {
 
     private Optional<Mark> select(String locking) throws SQLException {
         String columns = "chain_id, block_height, block_hash, events_height, skipped_blocks, sole_validator";
-        List<Mark> found = sql.query("select " + columns + " from " + sql.prefixed(TABLE) + locking, row -> {
-            if (!row.getString(1).equals(ledger.chainId().toHex())) {
-                throw new SQLException(
-                        sql.prefixed(TABLE) + " is of another ledger; use another database or prefix",
-                        SqlSession.MISMATCH);
-            }
-            return new Mark(
-                    row.getLong(2), Hash.fromHex(row.getString(3)), row.getLong(4), row.getLong(5), row.getBoolean(6));
-        });
-        return found.stream().findFirst();
+        return sql.queryFirst("select " + columns + " from " + sql.prefixed(TABLE) + locking, this::markOf);
+    }
+
+    private Mark markOf(ResultSet row) throws SQLException {
+        if (!row.getString("chain_id").equals(ledger.chainId().toHex())) {
+            throw new SQLException(
+                    sql.prefixed(TABLE) + " is of another ledger; use another database or prefix", SqlSession.MISMATCH);
+        }
+        return new Mark(
+                row.getLong("block_height"),
+                Hash.fromHex(row.getString("block_hash")),
+                row.getLong("events_height"),
+                row.getLong("skipped_blocks"),
+                row.getBoolean("sole_validator"));
     }
 
     void save(Mark mark) throws SQLException {
@@ -106,6 +118,7 @@ final class SqlPosition {
                 isSoleValidator());
     }
 
+    /** Records the hashes of blocks whose events have been written. */
     void log(List<LoggedBlock> blocks) throws SQLException {
         sql.upsert(
                 sql.prefixed(BLOCKS),
@@ -126,8 +139,7 @@ final class SqlPosition {
     }
 
     static boolean isOnChain(Mark mark, Ledger ledger) {
-        return mark.height() >= 0
-                && ledger.chain().blockHash(mark.height()).join().equals(Optional.of(mark.hash()));
+        return mark.hasState() && ledger.chain().blockHash(mark.height()).join().equals(Optional.of(mark.hash()));
     }
 
     /**
@@ -142,23 +154,26 @@ final class SqlPosition {
             return OptionalLong.of(lastCommonBelow(last.get().height()));
         }
         if (last.isEmpty() && isForgottenAndUnknown(mark)) {
-            return OptionalLong.of(
-                    ledger.chain().firstKept() - 1); // no hash vouches for any event that can be written again
+            // No hash vouches for any event, so all that this node can write again are replaced.
+            return OptionalLong.of(ledger.chain().firstKept() - 1);
         }
-        boolean lost = mark.furthest() > head
-                ? mark.soleValidator() && isSoleValidator()
-                : mark.height() >= 0 && isLost(new LoggedBlock(mark.height(), mark.hash()));
+        if (mark.furthest() > head) {
+            boolean cannotCatchUp = mark.soleValidator() && isSoleValidator();
+            return cannotCatchUp ? OptionalLong.of(head) : OptionalLong.empty();
+        }
+        boolean lost = mark.hasState() && isLost(new LoggedBlock(mark.height(), mark.hash()));
         return lost ? OptionalLong.of(head) : OptionalLong.empty();
     }
 
     /** Whether {@link #forget} has left only the hash of a mark, and this node has no such block. */
     private boolean isForgottenAndUnknown(Mark mark) throws SQLException {
-        return mark.height() < 0
+        return !mark.hasState()
                 && !mark.hash().equals(Hash.ZERO)
                 && loggedUpTo(Long.MAX_VALUE).isEmpty()
                 && ledger.chain().block(mark.hash()).join().isEmpty();
     }
 
+    /** Finds by bisection the last height at which the database and this node agree. */
     private long lastCommonBelow(long lostHeight) throws SQLException {
         long common = 0;
         long lost = lostHeight;
@@ -174,17 +189,16 @@ final class SqlPosition {
         return lost - 1;
     }
 
+    /** The last logged block at or below a height. */
     private Optional<LoggedBlock> loggedUpTo(long height) throws SQLException {
-        return sql
-                .query(
-                        "select block_height, block_hash from " + sql.prefixed(BLOCKS)
-                                + " where block_height <= ? order by block_height desc limit 1",
-                        row -> new LoggedBlock(row.getLong(1), Hash.fromHex(row.getString(2))),
-                        height)
-                .stream()
-                .findFirst();
+        return sql.queryFirst(
+                "select block_height, block_hash from " + sql.prefixed(BLOCKS)
+                        + " where block_height <= ? order by block_height desc limit 1",
+                row -> new LoggedBlock(row.getLong("block_height"), Hash.fromHex(row.getString("block_hash"))),
+                height);
     }
 
+    /** Whether this node has another block at that height. Having none proves nothing. */
     private boolean isLost(LoggedBlock block) {
         return ledger.chain()
                 .blockHash(block.height())

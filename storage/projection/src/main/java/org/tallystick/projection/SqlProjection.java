@@ -11,11 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -61,20 +61,20 @@ public final class SqlProjection implements Projection {
     private static final int LIST_TIMEOUT_MS = 10_000;
     private static final long AHEAD_POLL_MS = 20;
     private static final int MAX_AHEAD_POLLS = 100;
-    private static final long CLOSE_SECONDS = 3;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final DataSource source;
     private final String prefix;
     private final List<DerivedRows.Reference> derived;
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Ledger ledger;
     private volatile NodeRuntime runtime;
-    private volatile Connection writing;
-    private volatile boolean cancelled;
-    private volatile boolean tablesMissing;
+    private volatile Connection writing; // the writer's, so that close can abort it
+    private volatile boolean cancelled; // the time to finish is over
+    private volatile boolean tablesMissing; // a list has noticed it, and the writer has not yet looked
     private volatile Status status = Status.UNKNOWN;
-    private volatile long inStepAt; // nanoseconds; the database has all blocks that were final then
+    private volatile long caughtUpAt; // nanoseconds; the database has all blocks that were final then
 
     private SqlProjection(DataSource source, String prefix, List<DerivedRows.Reference> derived) {
         this.derived = derived;
@@ -82,13 +82,13 @@ public final class SqlProjection implements Projection {
         this.prefix = prefix;
     }
 
-    /** Into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
+    /** A projection into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
     public static SqlProjection into(DataSource source) {
         return new SqlProjection(source, "ledger_", List.of());
     }
 
     /**
-     * Into an H2 database in the subdirectory {@code lists} of a directory. That is made now if it is missing, and closed to
+     * A projection into an H2 database in the subdirectory {@code lists} of a directory. That is made now if it is missing, and closed to
      * other users of the machine. The host reads the database through {@link #dataSource()}.
      *
      * @throws LedgerException when the subdirectory cannot be made
@@ -98,7 +98,7 @@ public final class SqlProjection implements Projection {
     }
 
     /**
-     * The same with another beginning of all table names, for several ledgers in one database.
+     * Returns a projection whose table names have another prefix, for several ledgers in one database.
      *
      * @param value a-z, then at most 15 of a-z, 0-9 and _
      */
@@ -110,7 +110,7 @@ public final class SqlProjection implements Projection {
     }
 
     /**
-     * The same, which also deletes the rows of one of the host's tables when their attachment is erased. A trigger that it adds
+     * Returns a projection that also deletes the rows of one of the host's tables when their attachment is erased. A trigger that it adds
      * to the table rejects later ones, as a check constraint would. The node confirms an erasure only when the rows are gone, and the
      * transactions that had written into the table have ended. It remembers the table, and confirms no erasure without it.
      *
@@ -158,12 +158,12 @@ public final class SqlProjection implements Projection {
         }
     }
 
-    /** The same for another data source, such as that of the user who runs migrations. */
+    /** Returns a projection with the same settings for another data source, such as that of the user who runs migrations. */
     public SqlProjection dataSource(DataSource other) {
         return new SqlProjection(other, prefix, derived);
     }
 
-    /** The database. */
+    /** The database, through which the host can read the tables. */
     public DataSource dataSource() {
         return source;
     }
@@ -174,44 +174,48 @@ public final class SqlProjection implements Projection {
             throw new IllegalStateException("a projection serves one node once; make another");
         }
         runtime = new SystemRuntime(
-                "tallystick-" + node.nodeId().shortHex(),
-                (thread, thrown) -> {},
-                SystemRuntime.CLOCK,
-                Duration.ofSeconds(CLOSE_SECONDS));
-        inStepAt = runtime.nanoTime();
+                "tallystick-" + node.nodeId().shortHex(), (thread, thrown) -> {}, SystemRuntime.CLOCK, CLOSE_TIMEOUT);
+        caughtUpAt = runtime.nanoTime();
         ledger = node;
         runtime.serial("projection").execute(this::run);
     }
 
+    /** The writer's thread. After any failure it begins again with a new connection. */
     private void run() {
         do {
-            try (Connection connection = source.getConnection()) {
-                writing = connection;
-                try (SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
-                    follow(new ProjectionTracker(
-                            ledger,
-                            sql,
-                            derived,
-                            () -> cancelled,
-                            runtime::nanoTime,
-                            millis -> await(closing, millis)));
-                } finally {
-                    writing = null;
-                }
+            try {
+                connectAndFollow();
             } catch (Exception | OutOfMemoryError | LinkageError e) {
-                Status last = status;
-                Optional<String> problem = Optional.of(SqlFaults.describe(e));
-                if (!problem.equals(last.problem()) && !cancelled) {
-                    LOG.warn("the projection waits for its database", SafeText.thrown(e));
-                }
-                status = new Status(last.verified(), last.places(), false, problem, last.tables(), last.rejected());
+                report(e);
             }
         } while (!await(closing, PAUSES_WHEN_IDLE * PAUSE_MS));
         ended.countDown();
     }
 
+    private void connectAndFollow() throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            writing = connection;
+            try (SqlSession sql = new SqlSession(connection, prefix, NETWORK_TIMEOUT_MS)) {
+                LongConsumer pause = millis -> await(closing, millis);
+                follow(new ProjectionTracker(ledger, sql, derived, () -> cancelled, runtime::nanoTime, pause));
+            } finally {
+                writing = null;
+            }
+        }
+    }
+
+    /** Puts a failure into the status, and into the log unless it is the same as the last. */
+    private void report(Throwable failure) {
+        Status next = status.failing(SqlFaults.describe(failure));
+        if (!next.problem().equals(status.problem()) && !cancelled) {
+            LOG.warn("the projection waits for its database", SafeText.thrown(failure));
+        }
+        status = next;
+    }
+
+    /** Takes steps until the projection is closed, without a pause as long as the database is behind and moves. */
     private void follow(ProjectionTracker tracker) throws SQLException {
-        boolean last = false;
+        boolean isClosing = false;
         for (long round = 0; !cancelled; round++) {
             long began = runtime.nanoTime();
             long head = ledger.head().height();
@@ -224,19 +228,21 @@ public final class SqlProjection implements Projection {
             if (due) {
                 status = tracker.step();
             }
-            boolean inStep = status.verified().events() >= head;
-            if (inStep && status.problem().isEmpty()) {
-                inStepAt = began;
+            boolean caughtUp = status.verified().events() >= head;
+            if (caughtUp && status.problem().isEmpty()) {
+                caughtUpAt = began;
             }
-            if (inStep || !status.moved()) {
-                if (last) {
+            if (caughtUp || !status.moved()) {
+                if (isClosing) {
                     return;
                 }
-                last = await(closing, PAUSE_MS); // one more step spares the next start a reading of the whole state
+                // After the call of close, one more round spares the next start a reading of the whole state.
+                isClosing = await(closing, PAUSE_MS);
             }
         }
     }
 
+    /** Returns whether the latch is open, or the thread has been interrupted. */
     private static boolean await(CountDownLatch latch, long millis) {
         try {
             return latch.await(millis, TimeUnit.MILLISECONDS);
@@ -258,7 +264,8 @@ public final class SqlProjection implements Projection {
         boolean wentBack = head.height() < mark.height()
                 || (head.height() == mark.height() && !head.hash().equals(mark.hash()));
         long blocks = head.height() - (wentBack ? Mark.NONE : mark).events();
-        long nanos = blocks == 0 && now.problem().isEmpty() ? 0 : runtime.nanoTime() - inStepAt;
+        boolean caughtUp = blocks == 0 && now.problem().isEmpty();
+        long nanos = caughtUp ? 0 : runtime.nanoTime() - caughtUpAt;
         return new Lag(blocks, Duration.ofNanos(nanos), now.problem(), mark.skipped());
     }
 
@@ -268,7 +275,8 @@ public final class SqlProjection implements Projection {
         Mark mark = now.verified(); // it can outlast its history while the database fails
         Set<String> places = new HashSet<>(now.places());
         derived.forEach(reference -> places.add(reference.describe())); // also if it is never reached
-        return new Erased(ledger != null && SqlPosition.isOnChain(mark, ledger) ? mark.events() : -1, places);
+        boolean isOfPresentHistory = ledger != null && SqlPosition.isOnChain(mark, ledger);
+        return new Erased((isOfPresentHistory ? mark : Mark.NONE).events(), places);
     }
 
     @Override
@@ -315,10 +323,10 @@ public final class SqlProjection implements Projection {
     /** No list shows rows of blocks that this node lacks. It waits briefly for those that a faster node has written. */
     private Mark markOnChain(SqlPosition position) throws SQLException {
         Mark mark = position.read()
-                .filter(stored -> stored.height() >= 0)
+                .filter(Mark::hasState)
                 .orElseThrow(() -> new LedgerBusyException("its database has not been filled yet"));
-        int polls = status.problem().isEmpty() ? MAX_AHEAD_POLLS : 0;
-        while (polls-- > 0 && ledger.head().height() < mark.height()) {
+        int maxPolls = status.problem().isEmpty() ? MAX_AHEAD_POLLS : 0; // a known problem will not pass so soon
+        for (int poll = 0; poll < maxPolls && ledger.head().height() < mark.height(); poll++) {
             await(closing, AHEAD_POLL_MS);
         }
         if (!position.isOnChain(mark)) {
@@ -334,7 +342,7 @@ public final class SqlProjection implements Projection {
             return;
         }
         closing.countDown();
-        await(ended, CLOSE_SECONDS * 1_000);
+        await(ended, CLOSE_TIMEOUT.toMillis());
         cancelled = true;
         Connection stuck = writing;
         try {

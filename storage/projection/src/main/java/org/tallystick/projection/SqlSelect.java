@@ -33,6 +33,12 @@ final class SqlSelect {
     private static final int MAX_ORDERED_BYTES = 1_100; // the value becomes part of an address
     private static final int FETCH_SIZE = 100;
 
+    /** The position of the ordering field in a result. It can be one of the other columns again, so no name finds it. */
+    private static final int ORDER_COLUMN = 4;
+
+    /** A cursor is a row's key in hexadecimal; then this and the value of the ordering field, unless that is absent. */
+    private static final String CURSOR_SEPARATOR = ":";
+
     private final SqlSession sql;
     private final SqlTable table;
     private final Selection wanted;
@@ -79,36 +85,49 @@ final class SqlSelect {
         }
     }
 
+    /** It asks for one row more than a page examines, which tells whether another page follows. */
     private String statement(long height) {
-        StringJoiner where = new StringJoiner(" and ");
-        where.add(table.log() ? "block_height <= " + height : "true");
+        String where = where(height);
+        String orderColumn = order.map(this::column).orElse("0");
+        String ofEvents = table.log() ? ", transaction_id, block_time, transaction_sender" : "";
+        return "select row_key, row_value, block_height, " + orderColumn + ofEvents + " from " + table.name()
+                + " where " + where + " order by " + orderBy() + " limit " + (maxExamined() + 1);
+    }
+
+    /** Adds its parameters, and sets the filters aside that the database cannot apply. */
+    private String where(long height) {
+        StringJoiner all = new StringJoiner(" and ");
+        all.add(table.log() ? "block_height <= " + height : "true");
         for (Projection.Filter filter : wanted.where()) {
             List<Condition> alternatives = conditions(filter);
-            if (alternatives.stream()
-                    .allMatch(test -> table.columnOf(test.field()).isPresent())) {
+            if (alternatives.stream().allMatch(this::hasColumn)) {
                 StringJoiner any = new StringJoiner(" or ", "(", ")");
                 alternatives.forEach(condition -> any.add(expression(condition)));
-                where.add(any.toString());
+                all.add(any.toString());
             } else {
                 withoutColumn.add(alternatives);
             }
         }
-        wanted.after().ifPresent(cursor -> where.add(after(cursor)));
-        // Absent values count as the greatest, as in the indexes of PostgreSQL.
-        String byField = order.map(
-                        field -> bytewise(field) + (wanted.descending() ? " desc nulls first, " : " nulls last, "))
-                .orElse("");
-        return "select row_key, row_value, block_height, "
-                + order.map(this::column).orElse("0")
-                + (table.log() ? ", transaction_id, block_time, transaction_sender" : "") + " from " + table.name()
-                + " where " + where + " order by " + byField + "row_key" + (wanted.descending() ? " desc" : "")
-                + " limit " + (maxExamined() + 1);
+        wanted.after().ifPresent(cursor -> all.add(after(cursor)));
+        return all.toString();
+    }
+
+    private boolean hasColumn(Condition condition) {
+        return table.columnOf(condition.field()).isPresent();
+    }
+
+    /** The key decides between equal values. Absent values count as the greatest, as in the indexes of PostgreSQL. */
+    private String orderBy() {
+        String byKey = wanted.descending() ? "row_key desc" : "row_key";
+        String direction = wanted.descending() ? " desc nulls first" : " nulls last";
+        return order.map(field -> bytewise(field) + direction + ", " + byKey).orElse(byKey);
     }
 
     private int maxExamined() {
         return withoutColumn.isEmpty() ? wanted.limit() : Projection.MAX_ROWS;
     }
 
+    /** One condition for each field of the filter's path whose type fits the value; throws if none does. */
     private List<Condition> conditions(Projection.Filter filter) {
         List<Condition> conditions = new ArrayList<>();
         List<IllegalArgumentException> misfits = new ArrayList<>();
@@ -141,11 +160,14 @@ final class SqlSelect {
             parameters.add(condition.value());
             return (isEquality ? column(field) : bytewise(field)) + operator; // so that the host's index can serve
         }
+        // H2 may ignore case, so only the bytes decide. The plain equality before them lets an index serve.
+        String forIndex = "";
         if (isEquality) {
             parameters.add(condition.value());
+            forIndex = column(field) + " = ? and ";
         }
         parameters.add(utf8(condition.value()));
-        return (isEquality ? column(field) + " = ? and " : "") + bytewise(field) + operator;
+        return forIndex + bytewise(field) + operator;
     }
 
     private String column(SqlColumn field) {
@@ -159,26 +181,34 @@ final class SqlSelect {
         return sql.isPostgres() ? column(field) + " collate \"C\"" : "stringtoutf8(" + column(field) + ")";
     }
 
-    /** The condition on the rows after a cursor: a key, and the value of the ordering field unless that is absent. */
+    /** The condition on the rows after a cursor; adds its parameters. */
     private String after(String cursor) {
-        String[] parts = cursor.split(":", 2);
-        boolean descending = wanted.descending();
-        parameters.add(Bytes.fromHex(parts[0]).toArray());
-        String laterKey = descending ? "row_key < ?" : "row_key > ?";
+        String[] keyAndValue = cursor.split(CURSOR_SEPARATOR, 2);
+        parameters.add(Bytes.fromHex(keyAndValue[0]).toArray());
+        String laterKey = wanted.descending() ? "row_key < ?" : "row_key > ?";
         if (order.isEmpty()) {
             return laterKey;
         }
         SqlColumn field = order.get();
-        if (parts.length == 1) {
-            return "(" + laterKey + " and " + column(field) + " is null"
-                    + (descending ? " or " + column(field) + " is not null)" : ")");
-        }
-        Object last = field.fromCursor(parts[1]);
+        return keyAndValue.length == 1
+                ? afterAbsent(field, laterKey)
+                : afterValue(field, field.fromCursor(keyAndValue[1]), laterKey);
+    }
+
+    /** The other rows without a value follow, and in descending order then all rows with one. */
+    private String afterAbsent(SqlColumn field, String laterKey) {
+        String orPresent = wanted.descending() ? " or " + column(field) + " is not null" : "";
+        return "(" + laterKey + " and " + column(field) + " is null" + orPresent + ")";
+    }
+
+    /** Rows with a later value follow, or with the same value and a later key, and in ascending order those without one. */
+    private String afterValue(SqlColumn field, Object last, String laterKey) {
+        boolean descending = wanted.descending();
         String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last));
         String noEarlierValue = expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last));
-        boolean absentFollow = !descending && !field.equals(SqlColumn.TIME);
-        return "((" + laterKey + " or " + laterValue + ") and " + noEarlierValue
-                + (absentFollow ? " or " + column(field) + " is null)" : ")");
+        boolean absentFollow = !descending && !field.equals(SqlColumn.TIME); // every event has a time
+        String orAbsent = absentFollow ? " or " + column(field) + " is null" : "";
+        return "((" + laterKey + " or " + laterValue + ") and " + noEarlierValue + orAbsent + ")";
     }
 
     private RowPage page(ResultSet found, long height, Hash block) throws SQLException {
@@ -186,12 +216,12 @@ final class SqlSelect {
         String cursor = "";
         int bytes = 0;
         for (int examined = 0; found.next(); examined++) {
-            if (rows.size() == wanted.limit() || examined == maxExamined() || bytes > MAX_PAGE_BYTES) {
+            boolean isFull = rows.size() == wanted.limit() || examined == maxExamined() || bytes > MAX_PAGE_BYTES;
+            if (isFull) {
                 return new RowPage(rows, height, block, Optional.of(cursor));
             }
             Row row = row(found);
-            String last = order.isPresent() ? order.get().toCursor(found, 4) : null;
-            cursor = row.key().toHex() + (last == null ? "" : ":" + last);
+            cursor = cursorAfter(row, found);
             bytes += row.value().size();
             if (withoutColumn.isEmpty() || passesRemainingFilters(row)) {
                 rows.add(row);
@@ -200,29 +230,41 @@ final class SqlSelect {
         return new RowPage(rows, height, block, Optional.empty());
     }
 
+    private String cursorAfter(Row row, ResultSet found) throws SQLException {
+        String value = order.isPresent() ? order.get().toCursor(found, ORDER_COLUMN) : null;
+        return value == null ? row.key().toHex() : row.key().toHex() + CURSOR_SEPARATOR + value;
+    }
+
     private Row row(ResultSet found) throws SQLException {
-        boolean log = table.log();
+        Bytes key = Bytes.wrap(found.getBytes("row_key"));
+        Bytes value = Bytes.wrap(found.getBytes("row_value"));
+        long height = found.getLong("block_height");
+        if (!table.log()) {
+            return new Row(key, value, height, Optional.empty(), Optional.empty(), Optional.empty());
+        }
         return new Row(
-                Bytes.wrap(found.getBytes(1)),
-                Bytes.wrap(found.getBytes(2)),
-                found.getLong(3),
-                Optional.ofNullable(log ? Hash.fromHex(found.getString(5)) : null),
-                Optional.ofNullable(
-                        log ? found.getObject(6, OffsetDateTime.class).toInstant() : null),
-                Optional.ofNullable(log ? AccountId.fromHex(found.getString(7)) : null));
+                key,
+                value,
+                height,
+                Optional.of(Hash.fromHex(found.getString("transaction_id"))),
+                Optional.of(found.getObject("block_time", OffsetDateTime.class).toInstant()),
+                Optional.of(AccountId.fromHex(found.getString("transaction_sender"))));
     }
 
     private boolean passesRemainingFilters(Row row) throws SQLException {
         try {
             Map<String, Object> values =
                     table.decode(new SqlTable.Source(wanted.contract().name(), wanted.name()), row);
-            return withoutColumn.stream()
-                    .allMatch(alternatives -> alternatives.stream()
-                            .anyMatch(
-                                    test -> holds(test, values.get(test.field().id()))));
+            return withoutColumn.stream().allMatch(alternatives -> anyHolds(alternatives, values));
         } catch (MalformedException e) {
             throw new SQLException("a row of " + table.name() + " does not fit its schema", SqlSession.MISMATCH, e);
         }
+    }
+
+    private static boolean anyHolds(List<Condition> alternatives, Map<String, Object> values) {
+        return alternatives.stream()
+                .anyMatch(condition ->
+                        holds(condition, values.get(condition.field().id())));
     }
 
     private static boolean holds(Condition condition, Object value) {

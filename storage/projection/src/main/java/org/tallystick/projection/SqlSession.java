@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -24,7 +25,7 @@ final class SqlSession implements AutoCloseable {
     static final String MISMATCH = "TS001";
 
     private static final int ROWS_PER_STATEMENT = 32;
-    private static final int FIRST_WITH_TRANSACTION_TIMEOUT = 17;
+    private static final int FIRST_POSTGRES_WITH_TRANSACTION_TIMEOUT = 17;
 
     /**
      * Limits that suit a host's requests would end the copying of a large state again and again. With row security a delete
@@ -76,9 +77,10 @@ final class SqlSession implements AutoCloseable {
 
     /** Rejects a database that cannot hold every text, before the first such text arrives. */
     void requireUnicode() throws SQLException {
-        String encoding = postgres
-                ? query("show server_encoding", row -> row.getString(1)).get(0)
-                : "UTF8";
+        if (!postgres) {
+            return; // H2 always can
+        }
+        String encoding = query("show server_encoding", row -> row.getString(1)).get(0);
         if (!encoding.equals("UTF8") && !encoding.equals("SQL_ASCII")) { // the latter stores UTF-8 as it comes
             throw new SQLException(
                     "the database's encoding " + encoding
@@ -92,7 +94,7 @@ final class SqlSession implements AutoCloseable {
         connection.rollback(); // a pool may hand out a connection with an open transaction
         if (postgres) {
             boolean timesTransactions =
-                    connection.getMetaData().getDatabaseMajorVersion() >= FIRST_WITH_TRANSACTION_TIMEOUT;
+                    connection.getMetaData().getDatabaseMajorVersion() >= FIRST_POSTGRES_WITH_TRANSACTION_TIMEOUT;
             try (Statement statement = connection.createStatement()) {
                 statement.execute(WRITER_SETTINGS + (timesTransactions ? "; set local transaction_timeout = 0" : ""));
             }
@@ -128,7 +130,7 @@ final class SqlSession implements AutoCloseable {
                 ? "select 1 where to_regclass(?) is not null or to_regtype(?) is not null"
                 : "select 1 from INFORMATION_SCHEMA.TABLES where TABLE_SCHEMA = current_schema"
                         + " and (TABLE_NAME = ? or lower(TABLE_NAME) = ?)";
-        return !query(sql, row -> true, name, name).isEmpty();
+        return finds(sql, name, name);
     }
 
     /** Whether a table of the host exists; its name may have a schema, and any case. */
@@ -137,11 +139,9 @@ final class SqlSession implements AutoCloseable {
             return exists(name);
         }
         String wanted = name.contains(".") ? name : connection.getSchema() + "." + name;
-        return !query(
-                        "select 1 from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA || '.' || TABLE_NAME) = ?",
-                        row -> true,
-                        wanted.toLowerCase(Locale.ROOT))
-                .isEmpty();
+        return finds(
+                "select 1 from INFORMATION_SCHEMA.TABLES where lower(TABLE_SCHEMA || '.' || TABLE_NAME) = ?",
+                wanted.toLowerCase(Locale.ROOT));
     }
 
     /** Whether a column has a type for text. H2 would compare others with a text too, and find nothing. */
@@ -185,6 +185,15 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
+    <T> Optional<T> queryFirst(String sql, RowReader<T> reader, Object... values) throws SQLException {
+        return query(sql, reader, values).stream().findFirst();
+    }
+
+    /** Whether a query has any result. */
+    boolean finds(String sql, Object... values) throws SQLException {
+        return !query(sql, row -> true, values).isEmpty();
+    }
+
     /**
      * Inserts rows, or replaces those that have their keys.
      *
@@ -192,15 +201,16 @@ final class SqlSession implements AutoCloseable {
      * @param rows with different keys
      */
     void upsert(String table, List<String> columns, List<List<Object>> rows) throws SQLException {
-        int whole = rows.size() - rows.size() % ROWS_PER_STATEMENT;
+        // Statements have two sizes only, so the database plans two. The rows that fill no large one go singly.
+        int grouped = rows.size() - rows.size() % ROWS_PER_STATEMENT;
         List<List<Object>> groups = new ArrayList<>();
-        for (int from = 0; from < whole; from += ROWS_PER_STATEMENT) {
+        for (int from = 0; from < grouped; from += ROWS_PER_STATEMENT) {
             groups.add(rows.subList(from, from + ROWS_PER_STATEMENT).stream()
                     .flatMap(List::stream)
                     .toList());
         }
         batch(upsertStatement(table, columns, ROWS_PER_STATEMENT), groups);
-        batch(upsertStatement(table, columns, 1), rows.subList(whole, rows.size()));
+        batch(upsertStatement(table, columns, 1), rows.subList(grouped, rows.size()));
     }
 
     private String upsertStatement(String table, List<String> columns, int rows) {

@@ -48,12 +48,13 @@ final class SqlWriter {
     private final SqlPosition position;
     private final RejectedRows rejected;
     private final BooleanSupplier cancelled;
-    private SortedMap<String, SchemaDecoder> schemas;
+    private SortedMap<String, SchemaDecoder>
+            schemas; // for which the tables were prepared; null if they must be checked
     private Map<String, SqlTable> tables = Map.of();
     private RowWriter rows; // of the transaction under way
     private long rejectedBefore;
     private int stepsUntilRetry;
-    private boolean warned;
+    private boolean warnedOfUnknownEntries;
 
     /**
      * Where the database stands after a step.
@@ -95,14 +96,22 @@ final class SqlWriter {
             sql.rollback();
             return new Step(before, false, counts);
         }
-        if (!after.equals(before)) {
+        boolean moved = !after.equals(before);
+        if (moved) {
             position.save(after);
         }
         sql.commit();
+        noteRejections(counts);
+        return new Step(after, moved, counts);
+    }
+
+    /** When the number of rejected rows falls, the cause seems to be gone, and the next step tries further ones. */
+    private void noteRejections(Map<String, Long> counts) {
         long rejectedNow = counts.values().stream().mapToLong(Long::longValue).sum();
-        stepsUntilRetry = rejectedNow < rejectedBefore ? 0 : stepsUntilRetry; // the cause seems to be gone
+        if (rejectedNow < rejectedBefore) {
+            stepsUntilRetry = 0;
+        }
         rejectedBefore = rejectedNow;
-        return new Step(after, !after.equals(before), counts);
     }
 
     private void prepareTables() throws SQLException {
@@ -116,6 +125,7 @@ final class SqlWriter {
         }
     }
 
+    /** Writes what follows a mark, and returns the new one. */
     private Mark advance(Mark from) throws SQLException {
         // Read once: blocks that arrive meanwhile have not been compared with those of the database.
         long head = ledger.head().height();
@@ -127,7 +137,9 @@ final class SqlWriter {
         if (from.furthest() > head) {
             return from;
         }
-        if (stepsUntilRetry-- <= 0) {
+        if (stepsUntilRetry > 0) {
+            stepsUntilRetry--;
+        } else {
             rows.retryRejected();
             stepsUntilRetry = STEPS_BETWEEN_RETRIES;
         }
@@ -151,31 +163,42 @@ final class SqlWriter {
         return reload(from.withEvents(events, Math.min(from.skipped(), events)));
     }
 
+    /** Applies the changes of the next blocks, or the whole state if the node no longer has them. */
     private Mark writeState(Mark from) throws SQLException {
         Optional<List<BlockChanges>> kept =
-                from.height() < 0 ? Optional.empty() : ledger.state().changes(from.height() + 1, MAX_BLOCKS);
+                from.hasState() ? ledger.state().changes(from.height() + 1, MAX_BLOCKS) : Optional.empty();
         if (kept.isEmpty()) {
-            boolean eventsFirst = from.events() < from.height() && position.isOnChain(from); // pruning may take them
+            // Reading the whole state takes long, and meanwhile the node may prune the blocks of the missing events.
+            boolean eventsFirst = from.events() < from.height() && position.isOnChain(from);
             return eventsFirst ? from : reload(from);
         }
         List<BlockChanges> blocks = kept.get();
         if (blocks.isEmpty() || !blocks.get(0).parent().equals(from.hash())) {
             return from; // in the second case the node has just changed its history, which the next step finds
         }
-        Map<String, Set<Bytes>> written = new HashMap<>();
-        for (int i = blocks.size() - 1; i >= 0; i--) { // only the last value of a key
-            for (StateEntry entry : blocks.get(i).entries()) {
-                if (written.computeIfAbsent(entry.contract(), unused -> new HashSet<>())
-                        .add(entry.key())) {
-                    write(entry, blocks.get(i).block().height());
-                }
-            }
-        }
+        writeLastValues(blocks);
         BlockRef last = blocks.get(blocks.size() - 1).block();
         return from.withState(last.height(), last.hash());
     }
 
-    /** Rows that stay are updated, not deleted and inserted, so that the host's foreign keys hold. */
+    /** Goes from the newest block to the oldest and writes each key once, as {@link RowWriter} requires. */
+    private void writeLastValues(List<BlockChanges> blocks) {
+        Map<String, Set<Bytes>> keysByContract = new HashMap<>();
+        for (int i = blocks.size() - 1; i >= 0; i--) {
+            BlockChanges changes = blocks.get(i);
+            for (StateEntry entry : changes.entries()) {
+                Set<Bytes> written = keysByContract.computeIfAbsent(entry.contract(), unused -> new HashSet<>());
+                if (written.add(entry.key())) {
+                    write(entry, changes.block().height());
+                }
+            }
+        }
+    }
+
+    /**
+     * Writes the whole state with its height, then removes the rows that have another height. So rows that stay are updated, not
+     * deleted and inserted, and the host's foreign keys hold.
+     */
     private Mark reload(Mark from) throws SQLException {
         List<SqlTable> ofState =
                 tables.values().stream().filter(table -> !table.log()).toList();
@@ -215,16 +238,17 @@ final class SqlWriter {
                 rows.put(table, source, row);
             }
         } catch (MalformedException e) {
-            if (!warned) {
+            if (!warnedOfUnknownEntries) {
                 LOG.warn(
                         "entries of {} that its schema does not describe are left out: {}",
                         entry.contract(),
                         e.getMessage());
             }
-            warned = true;
+            warnedOfUnknownEntries = true;
         }
     }
 
+    /** Brings the logs nearer to the tables, and never beyond them or the head. */
     private Mark writeEvents(Mark mark, long head) throws SQLException {
         long last = Math.min(mark.height(), head);
         long done = mark.events();
@@ -236,7 +260,8 @@ final class SqlWriter {
             if (block.isPresent()) {
                 write(block.get());
                 receipts += block.get().receipts().size();
-                logged.add(new LoggedBlock(++done, block.get().hash()));
+                done++;
+                logged.add(new LoggedBlock(done, block.get().hash()));
             } else {
                 long pruned = Math.min(ledger.chain().firstKept() - 1, last) - done;
                 if (pruned <= 0) {
@@ -288,6 +313,7 @@ final class SqlWriter {
         }
     }
 
+    /** The bytes of such keys sort by block, then by position in the block. */
     private static Bytes eventKey(long height, int index) {
         return new CanonicalWriter(Long.BYTES + Integer.BYTES)
                 .u64(height)
