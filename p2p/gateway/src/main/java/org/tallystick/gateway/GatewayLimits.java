@@ -15,9 +15,16 @@ public record GatewayLimits(int connections, int workMillis, Duration timeout) {
     /** 1,000 connections, 100 ms of work a second, 10 s. */
     public static final GatewayLimits DEFAULT = new GatewayLimits(1_000, 100, Duration.ofSeconds(10));
 
-    /** Checks the bounds. */
+    private static final int MIN_CONNECTIONS = 2;
+    private static final long MIN_TIMEOUT_MILLIS = 100;
+
+    /**
+     * Checks the bounds.
+     *
+     * @throws IllegalArgumentException for fewer than 2 connections, no work, or a timeout below 100 ms
+     */
     public GatewayLimits {
-        if (connections < 2 || workMillis < 1 || timeout.toMillis() < 100) {
+        if (connections < MIN_CONNECTIONS || workMillis < 1 || timeout.toMillis() < MIN_TIMEOUT_MILLIS) {
             throw new IllegalArgumentException(
                     "a gateway needs at least 2 connections, 1 ms of work a second, and a timeout of 100 ms");
         }

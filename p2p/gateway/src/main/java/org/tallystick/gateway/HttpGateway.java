@@ -16,11 +16,12 @@ import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
-import org.tallystick.gateway.internal.Addresses;
+import org.tallystick.gateway.internal.AccessScope;
 import org.tallystick.gateway.internal.GatewayCertificate;
 import org.tallystick.gateway.internal.GatewayServer;
 import org.tallystick.gateway.internal.GatewaySettings;
 import org.tallystick.gateway.internal.TrustedProxies;
+import org.tallystick.gateway.internal.WebOrigins;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.LedgerException;
@@ -30,6 +31,9 @@ import org.tallystick.model.LedgerException;
  *
  * <p>Only health and the files of the page are public. All else is for governors, for the accounts named with {@link #reader},
  * and for those with the role {@link #ROLE}. Lists come from the node's {@link Projection}.
+ *
+ * <p>A gateway can be started once. After that the methods that configure it throw {@link IllegalStateException}, and the others
+ * may be called on any thread.
  */
 public final class HttpGateway implements LedgerService {
     /** The role of readers in the contract {@code access}. Its scope is as in {@link #publicScope}. */
@@ -38,7 +42,7 @@ public final class HttpGateway implements LedgerService {
     private final String host;
     private final int port;
     private final Set<AccountId> readers = new HashSet<>();
-    private final Set<String> publicScopes = new HashSet<>();
+    private final Set<AccessScope> publicScopes = new HashSet<>();
     private final List<URI> addresses = new ArrayList<>();
     private final Set<String> origins = new HashSet<>();
     private final List<TrustedProxies.AddressRange> proxies = new ArrayList<>();
@@ -46,7 +50,7 @@ public final class HttpGateway implements LedgerService {
     private volatile Optional<GatewayCertificate> certificate = Optional.empty();
     private GatewayLimits limits = GatewayLimits.DEFAULT;
     private Optional<WebApplication> application = Optional.empty();
-    private volatile GatewayServer server;
+    private volatile Optional<GatewayServer> server = Optional.empty();
 
     private HttpGateway(String host, int port) {
         this.host = Objects.requireNonNull(host, "host");
@@ -104,15 +108,15 @@ public final class HttpGateway implements LedgerService {
      * @throws IllegalArgumentException when it has a query or a user, or a prefix that is a path of the gateway, such as {@code /v1}
      */
     public HttpGateway address(URI value) {
-        return configure(() -> addresses.add(Addresses.normalize(value)));
+        return configure(() -> addresses.add(WebOrigins.normalize(value)));
     }
 
     /** Lets the pages of another site call the gateway (CORS). */
     public HttpGateway allowOrigin(URI site) {
-        if (!Addresses.normalize(site).getPath().isEmpty()) {
+        if (!WebOrigins.normalize(site).getPath().isEmpty()) {
             throw new IllegalArgumentException("an origin is https://HOST[:PORT] without a path, not " + site);
         }
-        return configure(() -> origins.add(Addresses.origin(site)));
+        return configure(() -> origins.add(WebOrigins.origin(site)));
     }
 
     /**
@@ -137,13 +141,11 @@ public final class HttpGateway implements LedgerService {
      * @param scope {@code ""} for all; {@code metrics}; {@code personal} for attachments, which still need a signed-in reader;
      *     {@code client} for genesis, schemas and submitting; {@code contracts},
      *     {@code contracts/token} or {@code contracts/token/BalanceOf} for queries, tables and events
+     * @throws IllegalArgumentException for any other text
      */
     public HttpGateway publicScope(String scope) {
-        if (!scope.matches("|metrics|client|personal|contracts(/[^/]+){0,2}")) {
-            throw new IllegalArgumentException(
-                    "a scope is empty, metrics, client, personal, or contracts[/CONTRACT[/NAME]], not " + scope);
-        }
-        return configure(() -> publicScopes.add(scope));
+        AccessScope parsed = AccessScope.parse(scope);
+        return configure(() -> publicScopes.add(parsed));
     }
 
     /** Serves the pages and operations of the host under {@code /app/}. */
@@ -157,66 +159,79 @@ public final class HttpGateway implements LedgerService {
     }
 
     private HttpGateway configure(Runnable change) {
-        if (server != null) {
-            throw new IllegalStateException("this gateway has been started; make another");
-        }
+        requireNotStarted();
         change.run();
         return this;
     }
 
-    /** The address of the page, once the node is open. */
-    public URI uri() {
-        if (server == null) {
-            throw new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service");
+    private void requireNotStarted() {
+        if (server.isPresent()) {
+            throw new IllegalStateException("this gateway has been started; make another");
         }
-        return server.uri();
-    }
-
-    @Override
-    @SuppressWarnings("AddressSelection") // it listens on one
-    public synchronized void start(Ledger ledger) {
-        InetSocketAddress local = new InetSocketAddress(host, port);
-        if (local.isUnresolved()) {
-            throw new LedgerException("the gateway cannot listen on " + host + ": the name is unknown");
-        } else if (!local.getAddress().isLoopbackAddress() && (tls.isEmpty() || addresses.isEmpty())) {
-            throw new LedgerException(
-                    "a gateway on " + host + " needs TLS and its public address; give both, or listen on 127.0.0.1");
-        }
-        configure(() -> server = new GatewayServer(
-                        ledger,
-                        new GatewaySettings(
-                                local,
-                                tls,
-                                addresses,
-                                origins,
-                                new TrustedProxies(proxies),
-                                readers,
-                                publicScopes,
-                                limits,
-                                application))
-                .start());
-        certificate.ifPresent(used -> used.watch("tallystick-" + ledger.nodeId().shortHex() + "-gateway"));
     }
 
     /**
-     * Says when the connections, streams or memory of the gateway have been full in the last minute, and when its certificate
-     * needs attention.
+     * The address of the page: the first that was given with {@link #address}, or else the loopback address with its port.
+     *
+     * @throws IllegalStateException before the node is open
+     */
+    public URI uri() {
+        if (server.isEmpty()) {
+            throw new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service");
+        }
+        return server.get().uri();
+    }
+
+    @Override
+    public synchronized void start(Ledger ledger) {
+        InetSocketAddress local = checkedLocalAddress();
+        requireNotStarted();
+        GatewaySettings settings = new GatewaySettings(
+                local,
+                tls,
+                addresses,
+                origins,
+                new TrustedProxies(proxies),
+                readers,
+                publicScopes,
+                limits,
+                application);
+        server = Optional.of(GatewayServer.start(ledger, settings));
+        certificate.ifPresent(fromFile -> fromFile.watch(GatewayServer.threadNameOf(ledger)));
+    }
+
+    @SuppressWarnings("AddressSelection") // it listens on one address, even if the host has several
+    private InetSocketAddress checkedLocalAddress() {
+        InetSocketAddress local = new InetSocketAddress(host, port);
+        if (local.isUnresolved()) {
+            throw new LedgerException("the gateway cannot listen on " + host + ": the name is unknown");
+        }
+        boolean isFitForNetwork = tls.isPresent() && !addresses.isEmpty();
+        if (!local.getAddress().isLoopbackAddress() && !isFitForNetwork) {
+            throw new LedgerException(
+                    "a gateway on " + host + " needs TLS and its public address; give both, or listen on 127.0.0.1");
+        }
+        return local;
+    }
+
+    /**
+     * Says when the connections, streams or memory of the gateway have been full in the last minute, when it has stopped, and
+     * when its certificate needs attention.
      */
     @Override
     public List<String> warnings() {
-        List<String> all = new ArrayList<>(server == null ? List.of() : server.warnings());
-        certificate.ifPresent(used -> all.addAll(used.warnings()));
-        if (server != null && server.hasStopped()) {
-            all.add("The gateway has stopped, and answers no client. The log says why; restart the node.");
-        }
+        List<String> all = new ArrayList<>();
+        server.ifPresent(started -> all.addAll(started.warnings()));
+        certificate.ifPresent(fromFile -> all.addAll(fromFile.warnings()));
         return all;
     }
 
     /** The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/run/monitor.md} names them. */
     @Override
     public List<Metrics.Series> metrics() {
-        List<Metrics.Series> all = new ArrayList<>(server == null ? List.of() : server.metrics());
-        certificate.ifPresent(used -> all.addAll(used.metrics()));
+        List<Metrics.Series> all = new ArrayList<>();
+        server.ifPresent(started -> all.addAll(started.metrics()));
+        certificate.ifPresent(fromFile -> all.addAll(fromFile.metrics()));
         return all;
     }
 
@@ -224,8 +239,6 @@ public final class HttpGateway implements LedgerService {
     @Override
     public synchronized void close() {
         certificate.ifPresent(GatewayCertificate::close);
-        if (server != null) {
-            server.close();
-        }
+        server.ifPresent(GatewayServer::close);
     }
 }

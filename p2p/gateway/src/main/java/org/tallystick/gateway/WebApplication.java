@@ -20,8 +20,8 @@ public interface WebApplication {
     /**
      * Answers {@code POST /app/OPERATION} with JSON, within the gateway's timeout. Called on several threads; must not block.
      *
-     * <p>The future may fail with {@link OperationRejectedException} or {@link RevertedException} (status 422), {@link IllegalArgumentException} (400),
-     * or {@link LedgerBusyException} (503).
+     * <p>The future may fail with {@link OperationRejectedException} or {@link RevertedException} (status 422),
+     * {@link IllegalArgumentException} (400), or {@link LedgerBusyException} (503).
      *
      * @param caller has signed in and may use the scope {@code client}; the application decides what else it may do
      * @param json the unchecked body, at most 4 MiB

@@ -233,13 +233,14 @@ class GatewayAccessTest extends GatewayFixture {
                                 Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scanned"))))))
                         .join()
                         .resultOrThrow();
-        assertThat(Stream.of(path, path + "/scan").map(one -> outcome(get(one))))
+        assertThat(Stream.of(path, path + "/scan").map(target -> outcome(get(target))))
                 .containsOnly("422 MayNotRead");
         assertThat(get("/v1/transactions").body()).contains("Prove").doesNotContain("Jansen");
         signIn(FAMILY);
         assertThat(get(path).body() + get(path + "/scan").body()).contains("Jansen", "scanned");
         token = null;
-        assertThat(Stream.of(path, "/v1/me").map(one -> outcome(get(one)))).containsOnly("401 NO_STATEMENT");
+        assertThat(Stream.of(path, "/v1/me").map(target -> outcome(get(target))))
+                .containsOnly("401 NO_STATEMENT");
     }
 
     @Test

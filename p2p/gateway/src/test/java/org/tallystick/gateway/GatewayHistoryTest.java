@@ -154,7 +154,7 @@ class GatewayHistoryTest extends GatewayFixture {
     void aNodeThatLacksTheBlockThatAClientHasSeenSaysSo() {
         long height = ledger.head().height();
         assertThat(Stream.of(height, height + 1)
-                        .map(wanted -> request("/v1/status").header(ChainPosition.MIN_HEIGHT, wanted.toString()))
+                        .map(wanted -> request("/v1/status").header("ledger-min-height", wanted.toString()))
                         .map(request -> outcome(send(request))))
                 .containsExactly("200", "503 BEHIND");
     }

@@ -3,62 +3,79 @@ package org.tallystick.gateway.internal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.RouteDescription.AnswerFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * The operations of a {@link WebApplication}. Thread-safe.
  *
- * <p>The application keeps a call, with its body, also after the client has hung up, and the gateway cannot take it back. So
+ * <p>The application keeps a call, with its body, even after the client has hung up, and the gateway cannot take it back. So
  * room must be left in advance: what a payer has, added to what its groups and its tier have, stays within a bound. Each
  * group that takes all it can thus leaves as much to the others.
  */
-final class ApplicationRoute {
-    private static final long MAX_SUM = 48 << 20;
-    private static final int MIN_BYTES_A_CALL = 32 << 10;
+public final class ApplicationRoute {
+    /** The beginning of the paths of an application's operations and files. */
+    public static final String PREFIX = "/app/";
+
+    /** The bound on the sum over a payer, its groups and its tier: 16 MiB for an account alone, 12 MiB for an address. */
+    private static final long MAX_SUM_BYTES = 48 << 20;
+
+    private static final int MIN_BYTES_PER_CALL = 32 << 10;
 
     private final WebApplication application;
     private final NodeRuntime runtime;
     private final Duration longestCall;
-    private final PayerTree<Object> underWay = new PayerTree<>(); // guarded by this
+    /** A token for each call that the application has not answered, with its bytes. Guarded by this. */
+    private final PayerTree<Object> underWay = new PayerTree<>();
 
     /** @param longestCall after which a call counts as lost, so that a fault in the application cannot use up the room */
-    ApplicationRoute(WebApplication application, NodeRuntime runtime, Duration longestCall) {
+    public ApplicationRoute(WebApplication application, NodeRuntime runtime, Duration longestCall) {
         this.application = application;
         this.runtime = runtime;
         this.longestCall = longestCall;
     }
 
-    Route route() {
-        return Route.of(
-                "callApplication POST /app/{operation}", Route.CLIENT, Route.Worker.NONE, Object.class, "", this::call);
+    public Route route() {
+        return Route.post(PREFIX + "{operation}")
+                .id("callApplication")
+                .access(RouteAccess.SIGNED_IN_CLIENT)
+                .on(RouteWorker.INLINE)
+                .answerLater(AnswerFormat.json(Object.class), this::call);
     }
 
-    private CompletableFuture<HttpAnswer> call(GatewayRequest request) {
-        Object place = take(request.payer, Math.max(MIN_BYTES_A_CALL, request.size));
-        NodeRuntime.Scheduled lost = runtime.schedule(longestCall, () -> release(place));
-        return CompletableFuture.completedFuture(request.get("operation"))
-                .thenCompose(operation -> application.call(operation, request.reader, Bytes.wrap(request.takeBody())))
+    private CompletableFuture<HttpAnswer> call(AuthorizedRequest request) {
+        int bytes = Math.max(MIN_BYTES_PER_CALL, request.progress().bodySize());
+        Object token = reserve(request.payer(), bytes);
+        NodeRuntime.Scheduled giveUp = runtime.schedule(longestCall, () -> release(token));
+        return CompletableFuture.completedFuture(request)
+                .thenCompose(this::handOver) // inside the future, so that an exception releases the room too
                 .whenComplete((json, fault) -> {
-                    lost.cancel();
-                    release(place);
+                    giveUp.cancel();
+                    release(token);
                 })
-                .thenApply(json -> new HttpAnswer(200, "application/json", json, false));
+                .thenApply(json -> HttpAnswer.ok(MediaTypes.JSON, json));
     }
 
-    private synchronized Object take(GatewayPayer payer, long bytes) {
-        long sum = underWay.totalsOf(payer).stream()
-                .mapToLong(total -> total + bytes)
-                .sum();
-        if (sum > MAX_SUM) {
+    private CompletableFuture<Bytes> handOver(AuthorizedRequest request) {
+        String operation = request.parameters().get("operation");
+        return application.call(operation, request.reader().orElseThrow(), Bytes.wrap(request.takeBody()));
+    }
+
+    private synchronized Object reserve(GatewayPayer payer, long bytes) {
+        long sumWithThisCall = 0;
+        for (long total : underWay.totalsOf(payer)) {
+            sumWithThisCall += total + bytes;
+        }
+        if (sumWithThisCall > MAX_SUM_BYTES) {
             throw HttpProblem.busy("the application still works on this client's share of calls");
         }
-        Object place = new Object();
-        underWay.put(place, payer, bytes);
-        return place;
+        Object token = new Object();
+        underWay.put(token, payer, bytes);
+        return token;
     }
 
-    private synchronized void release(Object place) {
-        underWay.remove(place);
+    private synchronized void release(Object token) {
+        underWay.remove(token);
     }
 }

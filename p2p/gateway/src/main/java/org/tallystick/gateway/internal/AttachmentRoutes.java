@@ -3,109 +3,133 @@ package org.tallystick.gateway.internal;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
-import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.gateway.internal.Route.Worker;
+import org.tallystick.gateway.internal.Documents.AttachmentDocument;
+import org.tallystick.gateway.internal.Documents.HoldingList;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Disclosure;
 
-/** A person's own data, attachments for those who may read them, and receipts. The register decides who that is. */
-record AttachmentRoutes(Ledger ledger) {
-    private static final String SCOPE = "personal";
-    private static final int PIECE = 1 << 20;
+/**
+ * A person's own data, attachments for those who may read them, and the receipts of erasures. The contract {@code attachments}
+ * decides who may read.
+ */
+public final class AttachmentRoutes {
+    private static final int PIECE_BYTES = 1 << 20;
+    private static final long MAX_PIECE_NUMBER = LedgerAttachments.MAX_BYTES / PIECE_BYTES;
 
-    record HoldingList(List<LedgerAttachments.Holding> holdings) {}
+    private final Ledger ledger;
+    private final SchemasInForce schemas;
 
-    /** Its small fields, each as a text of JSON with its proof, and the names of its blobs. */
-    record AttachmentDocument(Registration entry, List<Disclosure> fields, List<String> blobs) {}
+    public AttachmentRoutes(Ledger ledger) {
+        this.ledger = ledger;
+        this.schemas = new SchemasInForce(ledger);
+    }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.of(
-                        "getMyData GET /v1/me after",
-                        SCOPE,
-                        Worker.ATTACHMENTS,
-                        HoldingList.class,
-                        "What is held about the reader, and who has read it: 100 attachments after a commitment",
-                        request -> new HoldingList(attachments(request)
-                                .about(request.reader, request.find("after").map(Hash::fromHex)))),
-                Route.of(
-                        "readAttachment GET /v1/attachments/{id} purpose",
-                        SCOPE,
-                        Worker.ATTACHMENTS,
-                        AttachmentDocument.class,
-                        "Reads an attachment, and logs that",
-                        this::fields),
-                Route.of(
-                        "readBlob GET /v1/attachments/{id}/{field} purpose piece",
-                        SCOPE,
-                        Worker.ATTACHMENTS,
-                        Route.BYTES,
-                        "1 MiB of a field; pieces count from 0, and the last is shorter",
-                        this::piece),
-                Route.of(
-                        "proveErasure GET /v1/proofs/erasures/{order}",
-                        SCOPE,
-                        Worker.ATTACHMENTS,
-                        Route.BYTES,
-                        "The receipt of an erasure order",
-                        this::receipt));
+                personal("/v1/me")
+                        .id("getMyData")
+                        .summary(
+                                "What is held about the reader, and who has read it: 100 attachments after a commitment")
+                        .query("after")
+                        .answerJson(HoldingList.class, this::holdings),
+                personal("/v1/attachments/{id}")
+                        .id("readAttachment")
+                        .summary("Reads an attachment, and logs that")
+                        .query("purpose")
+                        .answerJson(AttachmentDocument.class, this::fields),
+                personal("/v1/attachments/{id}/{field}")
+                        .id("readBlob")
+                        .summary("1 MiB of a field; pieces count from 0, and the last is shorter")
+                        .query("purpose", "piece")
+                        .answerBytes(this::piece),
+                personal("/v1/proofs/erasures/{order}")
+                        .id("proveErasure")
+                        .summary("The receipt of an erasure order")
+                        .answerBytes(this::receipt));
     }
 
-    private LedgerAttachments attachments(GatewayRequest request) {
-        if (request.reader.hash().equals(Hash.ZERO)) {
-            throw new HttpProblem(401, "NO_STATEMENT", "personal data is only for a reader that has signed in");
+    private static Route.RouteBuilder personal(String path) {
+        return Route.get(path).access(RouteAccess.PERSONAL).on(RouteWorker.ATTACHMENTS);
+    }
+
+    private HoldingList holdings(AuthorizedRequest request) {
+        AccountId reader = signedInReader(request);
+        LedgerAttachments attachments = attachments();
+        Optional<Hash> after = request.parameters().find("after").map(Hash::fromHex);
+        return new HoldingList(attachments.about(reader, after));
+    }
+
+    private AttachmentDocument fields(AuthorizedRequest request) {
+        LedgerAttachments.OpenAttachment attachment = open(request);
+        List<Disclosure> smallFields = new ArrayList<>();
+        List<String> blobNames = new ArrayList<>();
+        for (Part part : attachment.parts()) {
+            if (part.isBlob()) {
+                blobNames.add(part.name());
+            } else {
+                smallFields.add(attachment.disclose(part.name()));
+            }
         }
-        new DocumentMaker(ledger).decoder(AttachmentsContract.ID.name());
-        return ledger.service(LedgerAttachments.class).orElseThrow(() -> HttpProblem.notFound("store for attachments"));
+        return new AttachmentDocument(attachment.entry(), smallFields, blobNames);
     }
 
-    private LedgerAttachments.OpenAttachment open(GatewayRequest request) {
-        return attachments(request)
-                .read(
-                        Hash.fromHex(request.get("id")),
-                        request.reader,
-                        request.find("purpose").orElse(""));
-    }
-
-    private AttachmentDocument fields(GatewayRequest request) {
-        LedgerAttachments.OpenAttachment open = open(request);
-        return new AttachmentDocument(
-                open.entry(),
-                open.parts().stream()
-                        .filter(part -> !part.isBlob())
-                        .map(part -> open.disclose(part.name()))
-                        .toList(),
-                open.parts().stream().filter(Part::isBlob).map(Part::name).toList());
-    }
-
-    private HttpAnswer piece(GatewayRequest request) throws IOException {
-        long piece = request.number("piece", 0, 0, LedgerAttachments.MAX_BYTES / PIECE);
+    private Bytes piece(AuthorizedRequest request) throws IOException {
+        long number = request.parameters().number("piece", 0, MAX_PIECE_NUMBER).orElse(0L);
+        String name = request.parameters().get("field");
         Part field = open(request).parts().stream()
-                .filter(part -> part.name().equals(request.get("field")))
+                .filter(part -> part.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> HttpProblem.notFound("such field"));
-        try (InputStream in = field.content().open()) {
-            in.skipNBytes(piece * PIECE);
-            return new HttpAnswer(200, Route.BYTES, Bytes.wrap(in.readNBytes(PIECE)), false);
+        try (InputStream content = field.content().open()) {
+            content.skipNBytes(number * PIECE_BYTES);
+            return Bytes.wrap(content.readNBytes(PIECE_BYTES));
         } catch (EOFException e) {
             throw HttpProblem.notFound("such piece");
         }
     }
 
-    private HttpAnswer receipt(GatewayRequest request) {
-        new DocumentMaker(ledger).decoder(AttachmentsContract.ID.name());
-        ReceiptOf receipt = new ReceiptOf(request.number("order", 0, 1, Long.MAX_VALUE));
+    private Bytes receipt(AuthorizedRequest request) {
+        requireContract();
+        long order = request.parameters().number("order", 1, Long.MAX_VALUE).orElseThrow();
+        ReceiptOf receipt = new ReceiptOf(order);
         if (ledger.query(receipt).join().isEmpty()) {
-            throw HttpProblem.notFound("order " + receipt.order());
+            throw HttpProblem.notFound("order " + order);
         }
-        return new HttpAnswer(
-                200, Route.BYTES, ledger.prove(receipt).join().resultOrThrow().toBytes(), false);
+        return ledger.prove(receipt).join().resultOrThrow().toBytes();
+    }
+
+    private LedgerAttachments.OpenAttachment open(AuthorizedRequest request) {
+        AccountId reader = signedInReader(request);
+        LedgerAttachments attachments = attachments();
+        Hash commitment = Hash.fromHex(request.parameters().get("id"));
+        String purpose = request.parameters().find("purpose").orElse("");
+        return attachments.read(commitment, reader, purpose);
+    }
+
+    /** Personal data needs a reader even where its scope is public. */
+    private static AccountId signedInReader(AuthorizedRequest request) {
+        if (request.reader().isEmpty()) {
+            throw HttpProblem.unauthorized("NO_STATEMENT", "personal data is only for a reader that has signed in");
+        }
+        return request.reader().get();
+    }
+
+    private LedgerAttachments attachments() {
+        requireContract();
+        return ledger.service(LedgerAttachments.class).orElseThrow(() -> HttpProblem.notFound("store for attachments"));
+    }
+
+    private void requireContract() {
+        schemas.require(AttachmentsContract.ID.name());
     }
 }

@@ -14,12 +14,14 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -30,15 +32,26 @@ import java.util.function.Function;
  */
 final class ConnectionLoop {
     /** The kernel holds this much, or twice as much, for each client that does not read. */
-    private static final int SOCKET_BUFFER = 64 << 10;
+    private static final int SOCKET_BUFFER_BYTES = 64 << 10;
 
-    private static final long TICK_MILLIS = 100;
-    private static final long CLOSE_SECONDS = 5;
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** An open connection. The loop calls it on the loop's thread. */
+    interface LoopConnection {
+        /** Checks the deadlines; called about ten times a second. */
+        void tick();
+
+        /** Closes the connection at once. */
+        void abort();
+    }
 
     private final EventLoop loop;
-    private final Set<HttpConnection> connections = new LinkedHashSet<>(); // only on the loop's thread
+    /** Used only on the loop's thread. */
+    private final Set<LoopConnection> connections = new LinkedHashSet<>();
+
     private volatile Optional<Thread> thread = Optional.empty();
-    private volatile Optional<Channel> listener = Optional.empty();
+    private volatile Optional<Channel> acceptor = Optional.empty();
 
     ConnectionLoop(String threadName) {
         this.loop = newLoop(body -> {
@@ -49,7 +62,8 @@ final class ConnectionLoop {
         });
     }
 
-    @SuppressWarnings("deprecation") // Netty 4.1 has nothing else
+    /** The host may have Netty 4.2 or 4.1 on its class path. */
+    @SuppressWarnings("deprecation") // Netty 4.1 has only NioEventLoopGroup
     private static EventLoop newLoop(ThreadFactory threads) {
         try {
             return new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
@@ -60,34 +74,38 @@ final class ConnectionLoop {
     }
 
     /**
-     * Starts the thread.
+     * Starts the thread, and returns when it accepts connections.
      *
      * @param socket is bound already
      * @param setUp makes the pipeline of an accepted channel
      */
-    void start(ServerSocketChannel socket, Function<Channel, HttpConnection> setUp) {
-        ChannelFactory<ServerChannel> onSocket = () -> new NioServerSocketChannel(socket);
-        listener = Optional.of(new ServerBootstrap()
+    void start(ServerSocketChannel socket, Function<Channel, LoopConnection> setUp) {
+        ChannelFactory<ServerChannel> onSharedSocket = () -> new NioServerSocketChannel(socket);
+        ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(loop)
-                .channelFactory(onSocket)
-                .childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER)
-                .childOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER)
+                .channelFactory(onSharedSocket)
+                .childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
+                .childOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        HttpConnection connection = setUp.apply(channel);
-                        connections.add(connection);
-                        channel.closeFuture().addListener(closed -> connections.remove(connection));
+                        keepUntilClosed(setUp.apply(channel), channel);
                     }
-                })
-                .register()
-                .syncUninterruptibly()
-                .channel());
+                });
+        acceptor = Optional.of(bootstrap.register().syncUninterruptibly().channel());
+        long tickMillis = TICK_INTERVAL.toMillis();
         loop.scheduleWithFixedDelay(
-                () -> List.copyOf(connections).forEach(HttpConnection::tick),
-                TICK_MILLIS,
-                TICK_MILLIS,
-                TimeUnit.MILLISECONDS);
+                () -> forEachConnection(LoopConnection::tick), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private void keepUntilClosed(LoopConnection connection, Channel channel) {
+        connections.add(connection);
+        channel.closeFuture().addListener(closed -> connections.remove(connection));
+    }
+
+    /** Works on a copy, since the action may close connections. */
+    private void forEachConnection(Consumer<LoopConnection> action) {
+        List.copyOf(connections).forEach(action);
     }
 
     /** Whether the thread has ended. Netty ends it for an {@code Error}, such as a lack of memory. */
@@ -95,16 +113,18 @@ final class ConnectionLoop {
         return loop.isShuttingDown();
     }
 
-    /** Closes the socket and this loop's connections, and returns the thread, which is about to end. */
+    /** Closes the socket and this loop's connections. Returns the thread, which is about to end; empty if it never began. */
     Optional<Thread> close() {
-        if (!loop.isShuttingDown()) { // Netty 4.2 can end a loop without closing its channels
-            loop.submit(() -> {
-                        listener.ifPresent(Channel::close);
-                        List.copyOf(connections).forEach(HttpConnection::abort);
-                    })
-                    .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        long timeoutMillis = CLOSE_TIMEOUT.toMillis();
+        if (!hasStopped()) { // Netty 4.2 can end a loop without closing its channels
+            loop.submit(this::closeChannels).awaitUninterruptibly(timeoutMillis);
         }
-        loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        loop.shutdownGracefully(/* quietPeriod= */ 0, timeoutMillis, TimeUnit.MILLISECONDS);
         return thread;
+    }
+
+    private void closeChannels() {
+        acceptor.ifPresent(Channel::close);
+        forEachConnection(LoopConnection::abort);
     }
 }

@@ -1,194 +1,171 @@
 package org.tallystick.gateway.internal;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.tallystick.api.Ledger;
+import org.tallystick.gateway.internal.RouteTable.RouteMatch;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Takes a request through route, access, budget and worker to its answer. Thread-safe. */
+/**
+ * Takes a request to its reply, in two steps. {@link #admit} decides on the head alone: route, access and budget. {@link #work}
+ * runs the handler once the body has arrived. Both put their outcome into {@link RequestProgress#reply}. Thread-safe, and never
+ * blocks its caller.
+ */
 final class Dispatcher {
-    /** What a transaction costs that has not become final: the node has checked its signatures for nothing. */
-    private static final double FUTILE_TRANSACTION_MILLIS = 5;
+    /** The header with which a client refuses answers from before a block that it has seen. */
+    private static final String MIN_HEIGHT_HEADER = "ledger-min-height";
 
-    /** What a query costs, beside its time, that has read all that it may and then has no answer. */
-    private static final double FUTILE_QUERY_MILLIS = 500;
-
-    private static final double BYTES_A_MILLI = 64_000;
-
-    private final List<Route> routes = new ArrayList<>();
-    private final Map<Route.Worker, FairWorker> workers = new EnumMap<>(Route.Worker.class);
-    private final GroupWorkers attachments;
-    private final Ledger ledger;
-    private final PageFiles files;
-    private final WorkBudgets budgets;
+    private final RouteTable routes;
     private final Readers readers;
+    private final WorkBudgets budgets;
+    private final RequestCharges charges;
+    private final LongSupplier headHeight;
+    private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
 
-    Dispatcher(Ledger ledger, GatewaySettings settings, NodeRuntime runtime, WorkBudgets budgets, EventFeed feed) {
-        this.ledger = ledger;
-        this.files = new PageFiles(settings.application());
-        for (Route.Worker worker : Route.Worker.values()) {
-            if (worker != Route.Worker.NONE && worker != Route.Worker.ATTACHMENTS) {
-                workers.put(worker, new FairWorker(worker.name().toLowerCase(Locale.ROOT), runtime, budgets));
-            }
+    /** A request that may have its body, and then its work. */
+    record AdmittedRequest(RouteMatch match, AuthorizedRequest request) {
+        Route route() {
+            return match.route();
         }
-        this.attachments = new GroupWorkers("attachments", runtime, budgets);
+
+        RequestProgress progress() {
+            return request.progress();
+        }
+    }
+
+    /** @param headHeight the height of the node's last block */
+    Dispatcher(RouteTable routes, Readers readers, WorkBudgets budgets, LongSupplier headHeight, NodeRuntime runtime) {
+        this.routes = routes;
+        this.readers = readers;
         this.budgets = budgets;
-        this.readers = new Readers(ledger, settings, runtime, budgets);
-        routes.addAll(new TransactionRoutes(ledger, budgets, readers).routes());
-        routes.addAll(new NodeRoutes(ledger).routes());
-        routes.addAll(new ChainRoutes(ledger).routes());
-        routes.addAll(new ContractRoutes(ledger, settings.limits().timeout().dividedBy(2)).routes());
-        routes.addAll(new AttachmentRoutes(ledger).routes());
-        routes.addAll(feed.routes());
-        Duration longestCall = settings.limits().timeout().multipliedBy(6);
-        settings.application()
-                .ifPresent(application -> routes.add(new ApplicationRoute(application, runtime, longestCall).route()));
-        routes.add(Route.of(
-                "getOpenApi GET /v1/openapi.json",
-                Route.CLIENT,
-                Route.Worker.BLOCKS,
-                Object.class,
-                "This document",
-                request -> new OpenApi()
-                        .describe(
-                                routes.stream()
-                                        .filter(one -> !one.path().contains("app"))
-                                        .toList(),
-                                ledger,
-                                request.addresses.get(0))));
+        this.charges = new RequestCharges(budgets);
+        this.headHeight = headHeight;
+        workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
+        workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
+        workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
+        workers.put(RouteWorker.LISTS, new FairWorker("lists", runtime, budgets));
+        workers.put(RouteWorker.ATTACHMENTS, new GroupWorkers("attachments", runtime, budgets));
     }
 
     /**
-     * Decides on the head of a request whether it may go on. A refusal becomes the request's answer. However the request ends,
-     * its payer is charged for it.
+     * Decides whether a request may go on. A refusal fails the result, and becomes the request's reply. However the request
+     * ends, its payer is charged for it.
      */
-    CompletableFuture<Route> admit(GatewayRequest request) {
-        request.answer.whenComplete((answer, fault) -> charge(request, answer));
-        return CompletableFuture.completedFuture(request)
-                .thenApply(this::route)
-                .thenCompose(route -> authorize(request).thenApply(allowed -> requireBudget(route, request)))
-                .whenComplete((route, fault) -> {
+    CompletableFuture<AdmittedRequest> admit(GatewayRequest head, RequestProgress progress) {
+        progress.reply().whenComplete((reply, fault) -> charges.chargeRequest(progress, Optional.ofNullable(reply)));
+        return CompletableFuture.completedFuture(head)
+                .thenApply(routes::match)
+                .thenCompose(match -> authorize(match, progress))
+                .thenApply(admitted -> {
+                    requireBudget(admitted);
+                    return admitted;
+                })
+                .whenComplete((admitted, fault) -> {
                     if (fault != null) {
-                        request.answer.completeExceptionally(fault);
+                        progress.reply().completeExceptionally(fault);
                     }
                 });
     }
 
-    private Route requireBudget(Route route, GatewayRequest request) {
-        request.hadBudget = budgets.allows(request.payer);
-        if (!request.hadBudget && !isNeverRefused(route, request)) {
+    /** Completes if the client of an open stream may still read it, and otherwise fails with an {@link HttpProblem}. */
+    CompletableFuture<?> authorizeAgain(AdmittedRequest admitted) {
+        return authorize(admitted.match(), admitted.progress());
+    }
+
+    private CompletableFuture<AdmittedRequest> authorize(RouteMatch match, RequestProgress progress) {
+        CompletableFuture<AuthorizedRequest> authorized = match.scope()
+                .map(scope -> readers.authorize(match.head(), progress, scope))
+                .orElseGet(
+                        () -> CompletableFuture.completedFuture(AuthorizedRequest.anonymous(match.head(), progress)));
+        return authorized.thenApply(request -> {
+            if (match.route().access() == RouteAccess.SIGNED_IN_CLIENT
+                    && request.reader().isEmpty()) {
+                throw Readers.noStatement();
+            }
+            return new AdmittedRequest(match, request);
+        });
+    }
+
+    /** Health and files are never refused. Nor is a request that may be urgent: its handler decides. */
+    private void requireBudget(AdmittedRequest admitted) {
+        boolean hasBudget = budgets.allows(admitted.request().payer());
+        admitted.progress().setHadBudget(hasBudget);
+        if (!hasBudget && !admitted.route().isPublic() && !mayBeUrgent(admitted)) {
             throw budgets.exhausted();
         }
-        return route;
     }
 
-    /** Health and files; and a transaction that may be urgent, whose handler then looks at the budget. */
-    private static boolean isNeverRefused(Route route, GatewayRequest request) {
-        return route.scope().equals(Route.PUBLIC) || TransactionRoutes.mayBeUrgent(route, request);
+    private static boolean mayBeUrgent(AdmittedRequest admitted) {
+        OptionalInt maxBytes = admitted.route().maxUrgentBytes();
+        long announcedBytes = numberInHeader(admitted, "content-length");
+        long arrivedBytes = admitted.progress().bodySize();
+        return maxBytes.isPresent() && Math.max(announcedBytes, arrivedBytes) <= maxBytes.getAsInt();
     }
 
-    /** A small transaction that becomes final costs no budget: the ledger limits its sender. */
-    private void charge(GatewayRequest request, Object answer) {
-        if (request.madeFinal && request.size <= GatewayPlaces.FREE_BYTES) {
-            return;
-        }
-        long bytes = (long) request.size
-                + (answer instanceof HttpAnswer whole ? whole.body().size() : 0);
-        double millis = (request.transaction.isPresent() ? FUTILE_TRANSACTION_MILLIS : 1) + bytes / BYTES_A_MILLI;
-        if (request.hadBudget) {
-            budgets.charge(request.payer, millis);
-        } else {
-            budgets.chargeWithinBudget(request.payer, millis);
-        }
+    /** Runs the handler of a request that was admitted and has arrived whole. */
+    void work(AdmittedRequest admitted) {
+        Supplier<CompletableFuture<? extends GatewayReply>> step = () -> handle(admitted);
+        RouteWorker worker = admitted.route().worker();
+        boolean runsHere = worker == RouteWorker.INLINE && admitted.progress().bodySize() <= GatewayPlaces.FREE_BYTES;
+        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled = runsHere
+                ? CompletableFuture.supplyAsync(step, Runnable::run)
+                : admitted.request().queue(workers.get(worker), step);
+        forward(handled.thenCompose(reply -> reply), admitted.progress().reply());
     }
 
-    private Route route(GatewayRequest request) {
-        if (request.method.equals("OPTIONS") || (request.method.equals("GET") && files.has(request.path))) {
-            request.scope = Route.PUBLIC;
-            return Route.of(
-                    "getFile GET /",
-                    Route.PUBLIC,
-                    Route.Worker.NONE,
-                    "",
-                    "",
-                    request.method.equals("OPTIONS") ? any -> Map.of() : files::serve);
-        }
-        String[] parts = request.path.split("/");
-        List<Route> found =
-                routes.stream().filter(route -> route.matches(parts)).toList();
-        Route route = found.stream()
-                .filter(one -> one.method().equals(request.method))
-                .findFirst()
-                .orElseThrow(() -> noRoute(request, found));
-        route.bind(request, parts);
-        return route;
+    /**
+     * Gives the target the outcome of the source. The node can keep the source for long, and through it the whole request. So
+     * the source lets go of the target once that is complete, as it is when the client has gone.
+     */
+    private static void forward(
+            CompletableFuture<? extends GatewayReply> source, CompletableFuture<GatewayReply> target) {
+        AtomicReference<CompletableFuture<GatewayReply>> targetUntilComplete = new AtomicReference<>(target);
+        target.whenComplete((reply, fault) -> targetUntilComplete.set(null));
+        source.whenComplete((reply, fault) -> {
+            CompletableFuture<GatewayReply> waiting = targetUntilComplete.get();
+            if (waiting == null) {
+                return;
+            }
+            if (fault == null) {
+                waiting.complete(reply);
+            } else {
+                waiting.completeExceptionally(fault);
+            }
+        });
     }
 
-    private HttpProblem noRoute(GatewayRequest request, List<Route> ofItsPath) {
-        Stream<String> ofFile = files.has(request.path) ? Stream.of("GET") : Stream.empty();
-        List<String> methods = Stream.concat(ofFile, ofItsPath.stream().map(Route::method))
-                .distinct()
-                .toList();
-        return methods.isEmpty()
-                ? HttpProblem.notFound("such path; /v1/openapi.json lists all")
-                : HttpProblem.wrongMethod(methods);
-    }
-
-    CompletableFuture<Void> authorize(GatewayRequest request) {
-        return request.scope.equals(Route.PUBLIC)
-                ? CompletableFuture.completedFuture(null)
-                : readers.authorize(request);
-    }
-
-    /** Answers a request that was admitted and has arrived whole. Only on the connection's thread. */
-    void work(Route route, GatewayRequest request) {
-        Supplier<Object> step = () -> handle(route, request);
-        boolean isLarge = request.size > GatewayPlaces.FREE_BYTES;
-        Route.Worker worker = route.worker() == Route.Worker.NONE && isLarge ? Route.Worker.BODIES : route.worker();
-        CompletableFuture<Object> handled = switch (worker) {
-            case NONE -> CompletableFuture.supplyAsync(step, Runnable::run);
-            case ATTACHMENTS -> attachments.queue(request, step);
-            default -> request.queue(workers.get(worker), request.payer, step);
-        };
-        // What waits for the node must not keep the request in memory after its client has gone.
-        AtomicReference<CompletableFuture<Object>> waiting = new AtomicReference<>(request.answer);
-        request.answer.whenComplete((answer, fault) -> waiting.set(null));
-        handled.thenCompose(answer -> answer instanceof CompletableFuture<?> later
-                        ? later.thenApply(Object.class::cast)
-                        : CompletableFuture.completedFuture(answer))
-                .thenApply(answer -> answer instanceof HttpAnswer || answer instanceof EventFeed.Wanted
-                        ? answer
-                        : HttpAnswer.json(200, answer))
-                .whenComplete((answer, fault) -> complete(waiting.get(), answer, fault));
-    }
-
-    private static void complete(CompletableFuture<Object> waiting, Object answer, Throwable fault) {
-        if (waiting != null && fault == null) {
-            waiting.complete(answer);
-        } else if (waiting != null) {
-            waiting.completeExceptionally(fault);
-        }
-    }
-
-    private Object handle(Route route, GatewayRequest request) {
+    private CompletableFuture<? extends GatewayReply> handle(AdmittedRequest admitted) {
         try {
-            requireBudget(route, request); // again: its earlier requests have been charged by now
-            ChainPosition.requireMinHeight(ledger, request);
-            return route.handler().handle(request);
+            requireBudget(admitted); // again: the payer's earlier requests have been charged by now
+            requireMinHeight(admitted);
+            return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {
             HttpProblem problem = HttpProblem.of(e);
-            if (problem.reason.equals("out-of-resources")) { // charged here, as the client may have hung up
-                budgets.charge(request.payer, FUTILE_QUERY_MILLIS);
-            }
+            charges.chargeFailure(admitted.request().payer(), problem); // here, as the client may have hung up
             throw problem;
         }
+    }
+
+    private void requireMinHeight(AdmittedRequest admitted) {
+        long seenByClient = numberInHeader(admitted, MIN_HEIGHT_HEADER);
+        long height = headHeight.getAsLong();
+        if (seenByClient > height) {
+            throw ChainPosition.behind("this node", height, seenByClient);
+        }
+    }
+
+    /** Zero if the header is absent. */
+    private static long numberInHeader(AdmittedRequest admitted, String name) {
+        return admitted.request()
+                .head()
+                .headers()
+                .find(name)
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 }

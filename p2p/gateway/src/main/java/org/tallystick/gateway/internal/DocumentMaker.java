@@ -1,15 +1,10 @@
 package org.tallystick.gateway.internal;
 
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.internal.Documents.BlockLine;
 import org.tallystick.gateway.internal.Documents.NamedRecord;
 import org.tallystick.gateway.internal.Documents.ReceiptDocument;
@@ -23,174 +18,154 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
-import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
 
-/** Turns what the ledger holds into {@link Documents}, with the schemas in force. */
-record DocumentMaker(Ledger ledger) {
-    private static final int MAX_PAGE_BYTES = 512 << 10;
+/** Turns what the ledger holds into {@link Documents}, with the schemas in force. Thread-safe. */
+final class DocumentMaker {
+    private static final String LANGUAGE_OF_DETAILS = "en";
 
-    private interface Reading<T> {
-        T read(SchemaDecoder decoder) throws MalformedException;
+    private final Ledger ledger;
+    private final SchemasInForce schemas;
+
+    DocumentMaker(Ledger ledger) {
+        this.ledger = ledger;
+        this.schemas = new SchemasInForce(ledger);
     }
 
-    SchemaDecoder decoder(String contract) {
-        return read(contract, decoder -> decoder)
-                .orElseThrow(() -> HttpProblem.notFound("contract " + contract + " with a schema"));
-    }
-
-    private <T> Optional<T> read(String contract, Reading<T> reading) {
-        SchemaDecoder decoder = ledger.state().schemas().get(contract);
-        try {
-            return Optional.ofNullable(decoder == null ? null : reading.read(decoder));
-        } catch (MalformedException e) {
-            return Optional.empty(); // a block may have any bytes as a call
-        }
-    }
-
-    static ContractSchema.Operation operation(List<ContractSchema.Operation> all, String name) {
-        return all.stream()
-                .filter(one -> one.type().name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> HttpProblem.notFound(name + " here; there are "
-                        + all.stream().map(one -> one.type().name()).toList()));
-    }
-
-    private static NamedRecord named(ContractId contract, String name, Bytes encoded, Optional<RecordValue> read) {
-        return read.map(value -> new NamedRecord(
-                        contract,
-                        value.type().name(),
-                        Optional.of(ValueJson.write(value.type(), value)),
-                        Optional.empty()))
-                .orElseGet(() -> new NamedRecord(contract, name, Optional.empty(), Optional.of(encoded)));
-    }
-
-    NamedRecord event(ContractEvent event) {
-        return named(
-                event.contract(),
-                event.name(),
-                event.data(),
-                read(event.contract().name(), decoder -> decoder.event(event)));
-    }
-
-    NamedRecord revert(Outcome.Reverted why) {
-        return named(
-                why.contract(), why.code(), why.values(), read(why.contract().name(), decoder -> decoder.reason(why)));
-    }
-
-    String describe(Outcome.Reverted why) {
-        return read(why.contract().name(), decoder -> decoder.schema().describe(decoder.reason(why), "en"))
-                .orElse(why.code());
-    }
-
-    TransactionDocument transaction(Transaction body, Receipt receipt, Optional<Instant> time) {
-        String contract = body.contract().name();
-        Optional<RecordValue> call = read(contract, decoder -> decoder.call(body.call()));
-        Standing standing = Standing.SUCCEEDED;
-        Optional<String> detail = Optional.empty();
-        Optional<NamedRecord> revert = Optional.empty();
-        Optional<Object> result = Optional.empty();
-        if (receipt.outcome() instanceof Outcome.Reverted why) {
-            standing = Standing.REVERTED;
-            detail = Optional.of(describe(why));
-            revert = Optional.of(revert(why));
-        } else if (receipt.outcome() instanceof Outcome.Failed failed) {
-            standing = Standing.FAILED;
-            detail = Optional.of(failed.cause().name());
-        } else if (receipt.outcome() instanceof Outcome.Succeeded done
-                && done.result().size() > 0) {
-            result = call.isEmpty()
-                    ? Optional.of(done.result())
-                    : read(
-                            contract,
-                            decoder -> ValueJson.write(
-                                    operation(
-                                                    decoder.schema().calls(),
-                                                    call.get().type().name())
-                                            .answer(),
-                                    decoder.answer(call.get(), done.result())));
-        }
-        return new TransactionDocument(
-                receipt.transactionId(),
-                standing,
-                detail,
-                Optional.of(new ReceiptDocument(
-                        receipt.height(),
-                        receipt.index(),
-                        time,
-                        body.sender(),
-                        named(body.contract(), "", body.call(), call),
-                        result,
-                        revert,
-                        receipt.events().stream().map(this::event).toList())));
-    }
-
-    /** A transaction by its place. */
-    record InBlock(FinalBlock block, int index) {}
-
-    /** The first of some transactions; fewer than the limit when they are large. */
-    List<TransactionDocument> transactions(Stream<InBlock> places, long limit) {
-        List<TransactionDocument> page = new ArrayList<>();
-        Iterator<InBlock> all = places.iterator();
-        for (int bytes = 0; page.size() < limit && bytes < MAX_PAGE_BYTES && all.hasNext(); ) {
-            InBlock next = all.next();
-            Transaction body =
-                    next.block().block().transactions().get(next.index()).body();
-            Receipt receipt = next.block().receipts().get(next.index());
-            bytes += body.call().size()
-                    + receipt.events().stream()
-                            .mapToInt(event -> event.data().size())
-                            .sum();
-            page.add(transaction(body, receipt, Optional.of(next.block().timestamp())));
-        }
-        return page;
-    }
-
-    BlockLine line(FinalBlock block) {
+    BlockLine blockLine(FinalBlock block) {
         BlockHeader header = block.block().header();
-        String proposer = ledger.config().validators().validators().stream()
-                .filter(one -> one.key().equals(header.proposer()))
-                .map(Validator::name)
-                .findFirst()
-                .orElse(block.height() == 0 ? "" : header.proposer().toString());
         return new BlockLine(
                 block.height(),
                 block.hash(),
                 header.parent(),
                 header.stateRoot(),
                 block.timestamp(),
-                proposer,
+                proposerOf(block),
                 header.transactionCount());
     }
 
-    /** Empty for an entry that belongs to no table. */
-    Optional<RowDocument> row(LedgerState.StateEntry entry, long height) {
-        return read(
-                        entry.contract(),
-                        decoder -> decoder.entry(entry.key(), entry.value()).orElse(null))
-                .map(read -> new RowDocument(
-                        entry.contract(),
-                        read.table().name(),
-                        height,
-                        Optional.ofNullable(ValueJson.write(read.table().key(), read.key())),
-                        read.value().map(value -> ValueJson.write(read.table().value(), value)),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()));
+    /** The name of a present validator, or else the key. The genesis block has no proposer. */
+    private String proposerOf(FinalBlock block) {
+        PublicKey key = block.block().header().proposer();
+        return ledger.config().validators().validators().stream()
+                .filter(validator -> validator.key().equals(key))
+                .map(Validator::name)
+                .findFirst()
+                .orElse(block.height() == 0 ? "" : key.toString());
     }
 
-    RowDocument row(ContractEvent event, long height, Hash transaction, Instant time, AccountId sender) {
+    /** A final transaction, with the time of its block if that is known. */
+    TransactionDocument transaction(Transaction body, Receipt receipt, Optional<Instant> time) {
+        Outcome outcome = receipt.outcome();
+        Optional<RecordValue> call = schemas.tryToRead(body.contract().name(), decoder -> decoder.call(body.call()));
+        ReceiptDocument document = new ReceiptDocument(
+                receipt.height(),
+                receipt.index(),
+                time,
+                body.sender(),
+                namedRecord(body.contract(), "", body.call(), call),
+                resultOf(body.contract(), call, outcome),
+                outcome instanceof Outcome.Reverted reverted ? Optional.of(revert(reverted)) : Optional.empty(),
+                receipt.events().stream().map(this::event).toList());
+        return new TransactionDocument(
+                receipt.transactionId(), standingOf(outcome), detailOf(outcome), Optional.of(document));
+    }
+
+    private static Standing standingOf(Outcome outcome) {
+        if (outcome instanceof Outcome.Reverted) {
+            return Standing.REVERTED;
+        }
+        return outcome instanceof Outcome.Failed ? Standing.FAILED : Standing.SUCCEEDED;
+    }
+
+    private Optional<String> detailOf(Outcome outcome) {
+        if (outcome instanceof Outcome.Reverted reverted) {
+            return Optional.of(describe(reverted));
+        } else if (outcome instanceof Outcome.Failed failed) {
+            return Optional.of(failed.cause().name());
+        }
+        return Optional.empty();
+    }
+
+    /** What a call has returned: as JSON, or as bytes if no schema describes the call. */
+    private Optional<Object> resultOf(ContractId contract, Optional<RecordValue> call, Outcome outcome) {
+        Bytes result = outcome instanceof Outcome.Succeeded succeeded ? succeeded.result() : Bytes.EMPTY;
+        if (result.size() == 0) {
+            return Optional.empty();
+        } else if (call.isEmpty()) {
+            return Optional.of(result);
+        }
+        return schemas.tryToRead(contract.name(), decoder -> {
+            String name = call.get().type().name();
+            FieldType type =
+                    SchemasInForce.operation(decoder.schema().calls(), name).answer();
+            return ValueJson.write(type, decoder.answer(call.get(), result));
+        });
+    }
+
+    /** The reason of a revert, with its values. */
+    NamedRecord revert(Outcome.Reverted reverted) {
+        Optional<RecordValue> reason =
+                schemas.tryToRead(reverted.contract().name(), decoder -> decoder.reason(reverted));
+        return namedRecord(reverted.contract(), reverted.code(), reverted.values(), reason);
+    }
+
+    /** The reason of a revert as a sentence, or its code if no schema describes it. */
+    String describe(Outcome.Reverted reverted) {
+        Optional<String> sentence = schemas.tryToRead(
+                reverted.contract().name(),
+                decoder -> decoder.schema().describe(decoder.reason(reverted), LANGUAGE_OF_DETAILS));
+        return sentence.orElse(reverted.code());
+    }
+
+    private NamedRecord event(ContractEvent event) {
+        Optional<RecordValue> value = schemas.tryToRead(event.contract().name(), decoder -> decoder.event(event));
+        return namedRecord(event.contract(), event.name(), event.data(), value);
+    }
+
+    private static NamedRecord namedRecord(
+            ContractId contract, String nameIfUnreadable, Bytes encoded, Optional<RecordValue> decoded) {
+        if (decoded.isEmpty()) {
+            return new NamedRecord(contract, nameIfUnreadable, Optional.empty(), Optional.of(encoded));
+        }
+        RecordType type = decoded.get().type();
+        Object json = ValueJson.write(type, decoded.get());
+        return new NamedRecord(contract, type.name(), Optional.of(json), Optional.empty());
+    }
+
+    /** A state entry as the row of a table; empty for an entry that belongs to no table. */
+    Optional<RowDocument> tableRow(LedgerState.StateEntry entry, long height) {
+        Optional<SchemaDecoder.Entry> decoded = schemas.tryToRead(
+                entry.contract(),
+                decoder -> decoder.entry(entry.key(), entry.value()).orElse(null));
+        return decoded.map(row -> new RowDocument(
+                entry.contract(),
+                row.table().name(),
+                height,
+                Optional.ofNullable(ValueJson.write(row.table().key(), row.key())),
+                row.value().map(value -> ValueJson.write(row.table().value(), value)),
+                /* transaction= */ Optional.empty(),
+                /* time= */ Optional.empty(),
+                /* sender= */ Optional.empty()));
+    }
+
+    /** An event as a row; its value is its bytes if no schema describes it. */
+    RowDocument eventRow(ContractEvent event, long height, Hash transaction, Instant time, AccountId sender) {
+        Object value = event(event).value().orElse(event.data());
         return new RowDocument(
                 event.contract().name(),
                 event.name(),
                 height,
-                Optional.empty(),
-                Optional.of(event(event).value().orElse(event.data())),
+                /* key= */ Optional.empty(),
+                Optional.of(value),
                 Optional.of(transaction),
                 Optional.of(time),
                 Optional.of(sender));

@@ -4,8 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -13,19 +15,35 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.proof.Disclosure;
 
-/** What the gateway sends and takes, as records. A field of type {@code Object} has a value by a contract's schema. */
-final class Documents {
+/**
+ * The JSON documents that the gateway sends and takes, as records. {@link RecordJson} writes them.
+ *
+ * <p>The names of these records and of their components are part of the HTTP API: they are the names of types and members in
+ * the OpenAPI document. A component of type {@code Object} holds a plain JSON value whose form a contract's schema gives.
+ */
+public final class Documents {
     private Documents() {}
 
-    record Problem(int status, String title, String reason, String detail, Optional<NamedRecord> revert) {}
+    /** The body of an {@link HttpProblem}. */
+    public record Problem(int status, String title, String reason, String detail, Optional<NamedRecord> revert) {}
 
     /** A call, event or reason: its value, or its bytes when no schema here describes them. */
-    record NamedRecord(ContractId contract, String name, Optional<Object> value, Optional<Bytes> encoded) {}
+    public record NamedRecord(ContractId contract, String name, Optional<Object> value, Optional<Bytes> encoded) {}
 
-    record HealthReport(boolean ready, String state, String detail, Hash chainId, Instant time) {}
+    // The node
 
-    record NodeStatus(
+    /** The node's health. It is public, and tells a client the chain and the time for its statement. */
+    public record HealthReport(boolean ready, String state, String detail, Hash chainId, Instant time) {}
+
+    /**
+     * An overview of the node for operators.
+     *
+     * @param pending the number of transactions in the mempool
+     * @param projectionLag the number of final blocks that the projection lacks; empty without a projection
+     */
+    public record NodeStatus(
             HealthReport health,
             List<String> warnings,
             NodeId node,
@@ -40,27 +58,37 @@ final class Documents {
             List<QuotaEntry> quotas,
             Optional<Long> projectionLag) {}
 
-    record QuotaEntry(String organisation, long bytesPerDay, long bytesUsed, long stateBytes, long stateUsed) {}
+    /** The two quotas of an organisation, each with its use. */
+    public record QuotaEntry(String organisation, long bytesPerDay, long bytesUsed, long stateBytes, long stateUsed) {}
 
-    record PeerEntry(NodeId node, Optional<String> name, String address) {}
+    /** A connected peer; it has a name if it is a validator. */
+    public record PeerEntry(NodeId node, Optional<String> name, String address) {}
 
-    record AccountName(AccountId account, String name) {}
+    /** A governor. */
+    public record AccountName(AccountId account, String name) {}
 
-    record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
+    /** The genesis in its canonical encoding and as the text of a genesis file. */
+    public record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
 
-    record SchemaList(List<Object> contracts) {}
+    // Accounts and transactions
 
-    record AccountDocument(AccountId id, Optional<AccountRecord> keys, Optional<String> organisation) {}
+    /** An account; {@code keys} is empty while it has only its first key. */
+    public record AccountDocument(AccountId id, Optional<AccountRecord> keys, Optional<String> organisation) {}
 
-    record LaneState(int lane, long sequence, Instant validUntil, long resourceLimit) {}
+    /** The values that a client puts into its next transaction in a lane. */
+    public record LaneState(int lane, long sequence, Instant validUntil, long resourceLimit) {}
 
-    record Draft(AccountId sender, Optional<Integer> lane, Object call) {}
+    /** A call that a client wants the gateway to encode. */
+    public record Draft(AccountId sender, Optional<Integer> lane, Object call) {}
 
-    record Prepared(Hash id, Bytes body, Bytes message) {}
+    /** An encoded {@link Draft}: the body of the transaction, and the message that its sender must sign. */
+    public record Prepared(Hash id, Bytes body, Bytes message) {}
 
-    record Submission(Bytes body, List<TransactionSignature> signatures) {}
+    /** A signed transaction. */
+    public record Submission(Bytes body, List<TransactionSignature> signatures) {}
 
-    enum Standing {
+    /** The status of a transaction. The first three are final. */
+    public enum Standing {
         SUCCEEDED,
         REVERTED,
         FAILED,
@@ -69,9 +97,12 @@ final class Documents {
         INDETERMINATE
     }
 
-    record TransactionDocument(Hash id, Standing status, Optional<String> detail, Optional<ReceiptDocument> receipt) {}
+    /** A transaction, with a receipt once it is final. The detail says why it has not succeeded. */
+    public record TransactionDocument(
+            Hash id, Standing status, Optional<String> detail, Optional<ReceiptDocument> receipt) {}
 
-    record ReceiptDocument(
+    /** What a final transaction called and caused. The time is that of its block; the answer to a submission lacks it. */
+    public record ReceiptDocument(
             long height,
             int index,
             Optional<Instant> time,
@@ -81,19 +112,31 @@ final class Documents {
             Optional<NamedRecord> revert,
             List<NamedRecord> events) {}
 
-    record TransactionList(List<TransactionDocument> transactions) {}
+    /** Final transactions, the newest first. */
+    public record TransactionList(List<TransactionDocument> transactions) {}
 
-    record BlockLine(
+    // Blocks
+
+    /** The header of a final block. The proposer is a validator's name, or its key if it is no validator any more. */
+    public record BlockLine(
             long height, Hash hash, Hash parent, Hash stateRoot, Instant time, String proposer, int transactionCount) {}
 
-    record BlockList(List<BlockLine> blocks) {}
+    /** Final blocks, the newest first. */
+    public record BlockList(List<BlockLine> blocks) {}
 
-    record BlockDocument(BlockLine block, List<TransactionDocument> transactions) {}
+    /** A block with a page of its transactions. */
+    public record BlockDocument(BlockLine block, List<TransactionDocument> transactions) {}
 
-    record QueryAnswer(long height, Optional<Object> value) {}
+    // Contracts
+
+    /** The schemas of the contracts in force. */
+    public record SchemaList(List<Object> contracts) {}
+
+    /** A contract's answer, and the height of the state that it read. */
+    public record QueryAnswer(long height, Optional<Object> value) {}
 
     /** An entry of a table, which has no value when it was removed; or an event, which has no key. */
-    record RowDocument(
+    public record RowDocument(
             String contract,
             String name,
             long height,
@@ -104,11 +147,20 @@ final class Documents {
             Optional<AccountId> sender) {}
 
     /** A page of a list. A stream from its {@code position} has the later changes. */
-    record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
+    public record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
 
-    record PreviewDocument(
+    /** What a proposal would change if it were decided now, or the obstacle that would make it fail. */
+    public record PreviewDocument(
             List<String> sentences,
             Optional<String> obstacle,
             List<Preview.ValueChange> changes,
             List<String> warnings) {}
+
+    // Attachments
+
+    /** The attachments about one person. */
+    public record HoldingList(List<LedgerAttachments.Holding> holdings) {}
+
+    /** An attachment: its small fields, each as a text of JSON with its proof, and the names of its blobs. */
+    public record AttachmentDocument(Registration entry, List<Disclosure> fields, List<String> blobs) {}
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -12,67 +11,81 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * A thread that serves payers in turn and charges them for its time. Thread-safe.
  *
  * <p>It refuses nothing. A connection has one job here at most and cancels it when it ends, so the queue is as bounded as the
- * connections. Some work must be done even for a payer without budget, because a governor may have the address of an
- * attacker: a TLS handshake, or the check of a signature. All such jobs together get a fifth of the thread, and
- * at most every second turn.
+ * connections.
+ *
+ * <p>Some work must be done even for a payer without budget, because a governor may have the address of an attacker: a TLS
+ * handshake, or the check of a signature. Such jobs are <i>unpaid</i>. They get at most every second turn, and each is
+ * followed by a rest in which only paid jobs run. So all unpaid jobs together get a fifth of the thread.
  */
-final class FairWorker {
+public final class FairWorker implements JobQueue {
+    /** The rest after an unpaid job is this many times as long as the job, up to {@link #MAX_REST}. */
     private static final int REST_FACTOR = 4;
-    private static final long MAX_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-    /** How much unused time such jobs can catch up on. On a busy machine a timer is later than a short rest is long. */
-    private static final long MAX_CREDIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final Duration MAX_REST = Duration.ofMillis(50);
+    /** How much unused time unpaid jobs can catch up on. On a busy machine a timer is later than a short rest is long. */
+    private static final Duration MAX_CREDIT = Duration.ofMillis(100);
+
+    private static final Duration NO_MAX_CHARGE = Duration.ofNanos(Long.MAX_VALUE);
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final Executor thread;
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
-    private final double maxChargeMillis;
-    private final Executor thread;
-    private final PayerTree<Job<?>> paid = new PayerTree<>(); // guarded by this, as what follows
+    private final Duration maxCharge;
+
+    // Guarded by this.
+    private final PayerTree<Job<?>> paid = new PayerTree<>();
     private final PayerTree<Job<?>> unpaid = new PayerTree<>();
-    private long unpaidFrom;
+    private long restEndsAtNanos;
     private boolean lastWasUnpaid;
     private boolean running;
     private boolean alarmSet;
 
+    /** Not a record, since the queues tell jobs apart by their identity. */
     private static final class Job<T> {
         final GatewayPayer payer;
-        final boolean isPaid;
         final Supplier<T> work;
         final CompletableFuture<T> result = new CompletableFuture<>();
 
-        Job(GatewayPayer payer, boolean isPaid, Supplier<T> work) {
+        Job(GatewayPayer payer, Supplier<T> work) {
             this.payer = payer;
-            this.isPaid = isPaid;
             this.work = work;
         }
     }
 
-    FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets) {
-        this(name, runtime, budgets, Double.POSITIVE_INFINITY);
+    /** A worker on a thread of its own, which has the given name. */
+    public FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets) {
+        this(name, runtime, budgets, NO_MAX_CHARGE);
     }
 
-    /** For jobs whose cost a client cannot choose, so that it does not pay for a slow machine. */
-    FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets, double maxChargeMillis) {
-        this(runtime.serial(name), runtime, budgets, maxChargeMillis);
+    /**
+     * A worker for jobs whose cost a client cannot choose, so that the client does not pay for a slow machine.
+     *
+     * @param maxCharge the most that one job counts
+     */
+    public FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge) {
+        this(runtime.serial(name), runtime, budgets, maxCharge);
     }
 
-    /** Borrows one thread at a time, while it has work. */
-    FairWorker(Executor threads, NodeRuntime runtime, WorkBudgets budgets) {
-        this(threads, runtime, budgets, Double.POSITIVE_INFINITY);
-    }
-
-    private FairWorker(Executor thread, NodeRuntime runtime, WorkBudgets budgets, double maxChargeMillis) {
-        this.maxChargeMillis = maxChargeMillis;
+    private FairWorker(Executor thread, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge) {
+        this.thread = thread;
         this.runtime = runtime;
         this.budgets = budgets;
-        this.thread = thread;
-        this.unpaidFrom = runtime.nanoTime();
+        this.maxCharge = maxCharge;
+        this.restEndsAtNanos = runtime.nanoTime();
     }
 
-    /** Queues work. Cancelling the result takes it out of the queue. */
-    synchronized <T> CompletableFuture<T> submit(GatewayPayer payer, Supplier<T> work) {
-        Job<T> job = new Job<>(payer, budgets.allows(payer), work);
-        (job.isPaid ? paid : unpaid).put(job, payer, 1);
-        job.result.whenComplete((value, fault) -> forget(job));
+    /** A worker that borrows one thread at a time, while it has work. */
+    static FairWorker borrowing(Executor threads, NodeRuntime runtime, WorkBudgets budgets) {
+        return new FairWorker(threads, runtime, budgets, NO_MAX_CHARGE);
+    }
+
+    @Override
+    public synchronized <T> CompletableFuture<T> submit(GatewayPayer payer, Supplier<T> work) {
+        Job<T> job = new Job<>(payer, work);
+        PayerTree<Job<?>> queue = budgets.allows(payer) ? paid : unpaid;
+        queue.put(job, payer, 1);
+        job.result.whenComplete((value, fault) -> removeFrom(queue, job));
         wake();
         return job.result;
     }
@@ -81,20 +94,20 @@ final class FairWorker {
         return !running && paid.isEmpty() && unpaid.isEmpty();
     }
 
-    private synchronized void forget(Job<?> job) {
-        (job.isPaid ? paid : unpaid).remove(job);
+    private synchronized void removeFrom(PayerTree<Job<?>> queue, Job<?> job) {
+        queue.remove(job);
     }
 
     private synchronized void wake() {
         if (!running) {
             thread.execute(this::drain);
-            running = true; // only now, as memory may be short
+            running = true; // only now, as execute fails when memory is short
         }
     }
 
     private void drain() {
         try {
-            for (Optional<Job<?>> job = next(); job.isPresent(); job = next()) {
+            for (Optional<Job<?>> job = nextJob(); job.isPresent(); job = nextJob()) {
                 run(job.get());
             }
         } catch (OutOfMemoryError e) { // a query of a contract can take the whole heap for a moment
@@ -108,36 +121,43 @@ final class FairWorker {
         wake();
     }
 
-    private synchronized Optional<Job<?>> next() {
-        long rest = unpaidFrom - runtime.nanoTime();
-        lastWasUnpaid = !unpaid.isEmpty() && rest <= 0 && (paid.isEmpty() || !lastWasUnpaid);
-        if (lastWasUnpaid) {
+    /** The job whose turn it is. When there is none the worker stops, until a new job or the end of the rest wakes it. */
+    private synchronized Optional<Job<?>> nextJob() {
+        long restLeftNanos = restEndsAtNanos - runtime.nanoTime();
+        boolean unpaidMayRun = !unpaid.isEmpty() && restLeftNanos <= 0;
+        boolean paidIsOwedATurn = lastWasUnpaid && !paid.isEmpty();
+        if (unpaidMayRun && !paidIsOwedATurn) {
+            lastWasUnpaid = true;
             return Optional.of(unpaid.removeInTurn());
-        } else if (!paid.isEmpty()) {
+        }
+        lastWasUnpaid = false;
+        if (!paid.isEmpty()) {
             return Optional.of(paid.removeInTurn());
         }
         if (!unpaid.isEmpty() && !alarmSet) {
             alarmSet = true;
-            runtime.schedule(Duration.ofNanos(rest), this::alarm);
+            runtime.schedule(Duration.ofNanos(restLeftNanos), this::onAlarm);
         }
         running = false;
         return Optional.empty();
     }
 
-    private synchronized void alarm() {
+    private synchronized void onAlarm() {
         alarmSet = false;
         wake();
     }
 
+    /** Runs a job on this thread. The budget is read again, since the payer's earlier jobs may have used it up. */
     private <T> void run(Job<T> job) {
         boolean hasBudget = budgets.allows(job.payer);
-        long began = runtime.nanoTime();
-        CompletableFuture.supplyAsync(job.work, Runnable::run).whenComplete((value, fault) -> {
-            double millis = Math.min((runtime.nanoTime() - began) / 1e6, maxChargeMillis);
+        long beganAtNanos = runtime.nanoTime();
+        CompletableFuture<T> outcome = CompletableFuture.supplyAsync(job.work, Runnable::run); // catches errors too
+        outcome.whenComplete((value, fault) -> {
+            long spentNanos = Math.min(runtime.nanoTime() - beganAtNanos, maxCharge.toNanos());
             if (hasBudget) {
-                budgets.charge(job.payer, millis);
+                budgets.charge(job.payer, spentNanos / NANOS_PER_MILLI);
             } else {
-                restAfter(began, (long) (millis * 1e6));
+                restAfter(beganAtNanos, spentNanos);
             }
             if (fault == null) {
                 job.result.complete(value);
@@ -147,8 +167,11 @@ final class FairWorker {
         });
     }
 
-    private synchronized void restAfter(long began, long nanos) {
-        long credit = Math.max(0, Math.min(began - unpaidFrom, MAX_CREDIT_NANOS)); // rests do not add up
-        unpaidFrom = began - credit + nanos + Math.min(REST_FACTOR * nanos, MAX_REST_NANOS);
+    /** Starts the rest after an unpaid job. Rests do not add up: the credit is never negative. */
+    private synchronized void restAfter(long beganAtNanos, long spentNanos) {
+        long unusedNanos = Math.max(0, beganAtNanos - restEndsAtNanos);
+        long creditNanos = Math.min(unusedNanos, MAX_CREDIT.toNanos());
+        long restNanos = Math.min(REST_FACTOR * spentNanos, MAX_REST.toNanos());
+        restEndsAtNanos = beganAtNanos + spentNanos + restNanos - creditNanos;
     }
 }

@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
@@ -45,29 +46,29 @@ import org.tallystick.spi.runtime.NodeRuntime;
  */
 public final class GatewayCertificate implements Supplier<SSLContext>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayCertificate.class);
-    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
     /** Renewal jobs act when about a third of the lifetime is left, so a warning waits for the last fifth. */
     private static final int NOTICE_DIVISOR = 5;
-    /** A job may be in the middle of its work for this many looks before health mentions it. */
+    /** A job may be in the middle of its work for this many checks before health mentions it. */
     private static final int TOLERATED_FAILURES = 5;
 
     private final Path file;
     private final Supplier<char[]> password;
     private final InstantSource clock;
-    private volatile Loaded current;
-    private volatile int failures; // in a row; written by one thread at a time
-    private NodeRuntime runtime; // guarded by this
+    private volatile LoadedKeyStore current;
+    private volatile int failuresInARow; // written by one thread at a time
+    private Optional<NodeRuntime> watcher = Optional.empty(); // guarded by this
 
     /** A file's content, and the time in which all of its certificates are valid. */
-    private static final class Loaded {
+    private static final class LoadedKeyStore {
         final byte[] content;
         final SSLContext context;
         final Instant from;
         final Instant until;
 
-        Loaded(byte[] content, SSLContext context, List<X509Certificate> certificates) {
+        LoadedKeyStore(byte[] content, SSLContext context, List<X509Certificate> certificates) {
             this.content = content;
             this.context = context;
             this.from = certificates.stream()
@@ -78,6 +79,12 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
                     .map(certificate -> certificate.getNotAfter().toInstant())
                     .min(Comparator.naturalOrder())
                     .orElseThrow();
+        }
+
+        /** When health begins to warn of the expiry. */
+        Instant warnFrom() {
+            Duration lastPart = Duration.between(from, until).dividedBy(NOTICE_DIVISOR);
+            return until.minus(lastPart.compareTo(LONGEST_NOTICE) < 0 ? lastPart : LONGEST_NOTICE);
         }
 
         boolean isValidAt(Instant time) {
@@ -120,7 +127,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         }
     }
 
-    private Loaded load(byte[] content) throws IOException, GeneralSecurityException {
+    private LoadedKeyStore load(byte[] content) throws IOException, GeneralSecurityException {
         if (new String(content, StandardCharsets.ISO_8859_1).contains("-----BEGIN ")) {
             throw new KeyStoreException("it is PEM; convert certificate and key with openssl pkcs12 -export");
         }
@@ -141,7 +148,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         keys.init(store, secret);
         SSLContext context = SSLContext.getInstance("TLSv1.3", JdkProvider.JSSE.get());
         context.init(keys.getKeyManagers(), new TrustManager[0], null);
-        return new Loaded(content, context, certificates);
+        return new LoadedKeyStore(content, context, certificates);
     }
 
     /** The context for a new connection. Open connections keep theirs. */
@@ -150,21 +157,23 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         return current.context;
     }
 
-    /** Looks at the file each second, on a thread of its own, until closed. */
+    /** Checks the file each second, on a thread of its own, until closed. */
     public synchronized void watch(String threadName) {
-        runtime = new SystemRuntime(threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, PACE);
-        lookLater(runtime, runtime.serial("certificate"));
+        NodeRuntime runtime =
+                new SystemRuntime(threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, CHECK_INTERVAL);
+        watcher = Optional.of(runtime);
+        scheduleCheck(runtime, runtime.serial("certificate"));
     }
 
-    private void lookLater(NodeRuntime timers, Executor thread) {
-        Runnable look = () -> {
+    private void scheduleCheck(NodeRuntime timers, Executor thread) {
+        Runnable check = () -> {
             try {
                 refresh();
             } finally {
-                lookLater(timers, thread);
+                scheduleCheck(timers, thread);
             }
         };
-        timers.schedule(PACE, () -> thread.execute(look));
+        timers.schedule(CHECK_INTERVAL, () -> thread.execute(check));
     }
 
     /** Takes the file's certificate if it has changed and can be used. */
@@ -174,17 +183,22 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
             if (!Arrays.equals(content, current.content)) {
                 replaceBy(load(content));
             }
-            failures = 0;
+            failuresInARow = 0;
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            int failed = Math.min(failures, TOLERATED_FAILURES + 1) + 1;
-            failures = failed;
-            if (failed == TOLERATED_FAILURES + 1) {
-                LOG.warn("the gateway keeps its certificate, as {} cannot be used: {}", file, reason(e));
-            }
+            countFailure(e);
         }
     }
 
-    private void replaceBy(Loaded next) throws KeyStoreException {
+    /** Logs the first failure that is not tolerated, and counts no further. */
+    private void countFailure(Exception fault) {
+        int earlier = failuresInARow;
+        if (earlier == TOLERATED_FAILURES) {
+            LOG.warn("the gateway keeps its certificate, as {} cannot be used: {}", file, reason(fault));
+        }
+        failuresInARow = Math.min(earlier, TOLERATED_FAILURES) + 1;
+    }
+
+    private void replaceBy(LoadedKeyStore next) throws KeyStoreException {
         Instant now = clock.instant();
         if (!next.isValidAt(now) && current.isValidAt(now)) {
             throw new KeyStoreException("its certificate is valid from " + next.from + " until " + next.until);
@@ -214,20 +228,18 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
 
     /** For health, which is public; so they name no file. */
     public List<String> warnings() {
-        Loaded used = current;
+        LoadedKeyStore used = current;
         Instant now = clock.instant();
-        Duration notice = Collections.min(
-                List.of(LONGEST_NOTICE, Duration.between(used.from, used.until).dividedBy(NOTICE_DIVISOR)));
         String remedy = " Renew it; the gateway reads its key store again by itself.";
         List<String> warnings = new ArrayList<>();
         if (now.isAfter(used.until)) {
             warnings.add("The gateway's certificate expired at " + used.until + ", and clients reject it." + remedy);
         } else if (now.isBefore(used.from)) {
             warnings.add("The gateway's certificate is not valid before " + used.from + ". Check the clock.");
-        } else if (now.isAfter(used.until.minus(notice))) {
+        } else if (now.isAfter(used.warnFrom())) {
             warnings.add("The gateway's certificate expires at " + used.until + "." + remedy);
         }
-        if (failures > TOLERATED_FAILURES) {
+        if (failuresInARow > TOLERATED_FAILURES) {
             warnings.add("The gateway's key store has changed and cannot be used, so the previous certificate stays."
                     + " The log says why; mend the file before the next restart.");
         }
@@ -236,8 +248,6 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
 
     @Override
     public synchronized void close() {
-        if (runtime != null) {
-            runtime.close();
-        }
+        watcher.ifPresent(NodeRuntime::close);
     }
 }

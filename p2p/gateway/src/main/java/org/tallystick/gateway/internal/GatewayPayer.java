@@ -1,10 +1,10 @@
 package org.tallystick.gateway.internal;
 
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.model.AccountId;
 
@@ -17,12 +17,15 @@ import org.tallystick.model.AccountId;
  * @param path the groups from the widest to the narrowest, then the client; equally long for all payers of a tier. A name
  *     is unique in its tier
  */
-record GatewayPayer(Tier tier, List<String> path) {
-    private static final int[] IPV4_PREFIX_BYTES = {2, 3, 4};
-    /** A provider, a site, and a link: one host can use all addresses of its link. */
-    private static final int[] IPV6_PREFIX_BYTES = {4, 6, 8};
+public record GatewayPayer(Tier tier, List<String> path) {
+    /** The prefixes /16, /24 and /32. */
+    private static final List<Integer> IPV4_PREFIX_BYTES = List.of(2, 3, 4);
 
-    enum Tier {
+    /** A provider (/32), a site (/48) and a link (/64): one host can use all addresses of its link. */
+    private static final List<Integer> IPV6_PREFIX_BYTES = List.of(4, 6, 8);
+
+    /** The widest division of the payers. */
+    public enum Tier {
         /** Governors, and accounts that may press the stop button. */
         RESERVED,
         /** Other accounts that an organisation has admitted, or that may read. */
@@ -30,38 +33,54 @@ record GatewayPayer(Tier tier, List<String> path) {
         /** Clients that have not signed in, or only with an account that costs nothing to make. */
         ANONYMOUS;
 
+        /** The word for it in metrics. */
         String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    static GatewayPayer of(InetAddress client) {
+    /** An anonymous client, grouped by the prefixes of its address. */
+    public static GatewayPayer of(InetAddress client) {
+        boolean isIpv6 = client instanceof Inet6Address;
+        String family = isIpv6 ? "ipv6 " : "ipv4 ";
+        List<Integer> prefixLengths = isIpv6 ? IPV6_PREFIX_BYTES : IPV4_PREFIX_BYTES;
         byte[] address = client.getAddress();
-        String family = address.length == 4 ? "ipv4 " : "ipv6 ";
-        List<String> prefixes = IntStream.of(address.length == 4 ? IPV4_PREFIX_BYTES : IPV6_PREFIX_BYTES)
-                .mapToObj(length -> family + HexFormat.of().formatHex(address, 0, length))
+        List<String> prefixes = prefixLengths.stream()
+                .map(length -> family + HexFormat.of().formatHex(address, 0, length))
                 .toList();
         return new GatewayPayer(Tier.ANONYMOUS, prefixes);
     }
 
     /** An account that shares with the others of its organisation. */
-    static GatewayPayer of(Tier tier, String organisation, AccountId account) {
+    public static GatewayPayer of(Tier tier, String organisation, AccountId account) {
         return new GatewayPayer(tier, List.of("organisation " + organisation, "account " + account));
     }
 
-    /** An account that is a group by itself. Only the operator or the governors may cause that. */
-    static GatewayPayer alone(Tier tier, AccountId account) {
+    /** An account that is a group of its own. Only the operator or the governors may cause that. */
+    public static GatewayPayer alone(Tier tier, AccountId account) {
         return new GatewayPayer(tier, List.of("only " + account, "account " + account));
     }
 
+    public boolean isAnonymous() {
+        return tier == Tier.ANONYMOUS;
+    }
+
+    String widestGroup() {
+        return path.get(0);
+    }
+
+    String client() {
+        return path.get(path.size() - 1);
+    }
+
     /** The name under which its transactions wait for the node's signature checks: a member's group, a stranger's address. */
-    String nameAtNode() {
-        return tier.label() + " " + path.get(tier == Tier.ANONYMOUS ? path.size() - 1 : 0);
+    public String nameAtNode() {
+        return tier.label() + " " + (isAnonymous() ? client() : widestGroup());
     }
 
     /** The same payer inside one more group, which is wider than its others. */
     GatewayPayer within(String group) {
-        return new GatewayPayer(
-                tier, Stream.concat(Stream.of(group), path.stream()).toList());
+        List<String> longer = Stream.concat(Stream.of(group), path.stream()).toList();
+        return new GatewayPayer(tier, longer);
     }
 }

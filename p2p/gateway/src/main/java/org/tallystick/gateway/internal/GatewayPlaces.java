@@ -1,14 +1,12 @@
 package org.tallystick.gateway.internal;
 
-import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Metrics.MetricType;
 import org.tallystick.api.Metrics.Series;
@@ -16,100 +14,120 @@ import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.GatewayPayer.Tier;
 
 /**
- * The connections, streams and memory of a gateway, shared by max-min fairness.
+ * The connections, streams and memory of a gateway, each in a {@link PlacePool}. Each tier can always get a third of a pool,
+ * and each group an equal part of its tier's share.
  *
- * <p>Room that is free goes to any payer. When there is none, the payer that has most loses a connection. So each tier can
- * always get a third, and each group an equal part of its tier's share.
+ * <p>All room is held through the {@link Lease} of a connection, and a lease ends when its connection closes. So no path can
+ * lose a place.
  *
- * <p>All room is held through the {@link Lease} of a connection, and a lease ends when its channel closes. So no path can
- * lose a place. Thread-safe; a lease is used on the thread of its connection.
+ * <p>The payer of a new connection is not known yet; it may be a governor. So anonymous connections form two groups. A
+ * connection is <i>arriving</i> while it may still sign in, and <i>settled</i> afterwards. Arriving connections can take most
+ * of the anonymous share, which gives a governor time to sign in during a flood, even from the address of the attacker.
+ *
+ * <p>Thread-safe; a lease is used on the thread of its connection.
  */
-final class GatewayPlaces {
+public final class GatewayPlaces {
     /** Up to this size a request or an answer is covered by the place of its connection. */
-    static final int FREE_BYTES = 16 << 10;
+    public static final int FREE_BYTES = 16 << 10;
 
-    private static final long MAX_BYTES = 32 << 20;
-    private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final List<Integer> LIMIT_STATUSES = List.of(408, 413, 429, 503);
+    private static final int MEMORY_MIB = 32;
+    private static final long MEMORY_BYTES = MEMORY_MIB << 20;
+    private static final int CONNECTIONS_PER_STREAM = 2;
+    /** One client gets at most a fifth of the streams, even while the others are free. */
+    private static final int CLIENTS_TO_FILL_STREAMS = 5;
+
+    private static final Set<HttpStatus> STATUSES_OF_LIMITS = Set.of(
+            HttpStatus.REQUEST_TIMEOUT,
+            HttpStatus.CONTENT_TOO_LARGE,
+            HttpStatus.TOO_MANY_REQUESTS,
+            HttpStatus.SERVICE_UNAVAILABLE);
 
     // The two groups of anonymous connections, and the proportion in which they share.
     private static final String ARRIVING = "arriving";
     private static final String SETTLED = "settled";
-    private static final int ARRIVING_FOR_ONE_SETTLED = 4;
+    private static final int ARRIVING_PER_SETTLED = 4;
 
-    private final LongSupplier nanoTime;
-    private final Pool connections;
-    private final Pool streams;
-    private final Pool memory;
-    private final long maxStreamsEach;
-    private final Map<String, Map<Tier, Long>> refusals = new TreeMap<>(); // guarded by this, as the pools
+    private final long maxStreamsPerClient;
 
-    GatewayPlaces(GatewayLimits limits, LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
-        this.connections = new Pool("connections", limits.connections());
-        this.streams = new Pool("streams", limits.connections() / 2);
-        this.memory = new Pool("bytes", MAX_BYTES);
-        this.maxStreamsEach = Math.max(1, streams.capacity / 5);
+    // Guarded by this.
+    private final PlacePool connections;
+    private final PlacePool streams;
+    private final PlacePool memory;
+    private final Map<String, Map<Tier, Long>> refusalsByReason = new TreeMap<>();
+
+    public GatewayPlaces(GatewayLimits limits, LongSupplier nanoTime) {
+        this.connections = new PlacePool("connections", limits.connections(), nanoTime);
+        this.streams = new PlacePool("streams", limits.connections() / CONNECTIONS_PER_STREAM, nanoTime);
+        this.memory = new PlacePool("bytes", MEMORY_BYTES, nanoTime);
+        this.maxStreamsPerClient = Math.max(1, streams.capacity() / CLIENTS_TO_FILL_STREAMS);
     }
 
     /**
-     * Gives a new connection its place. It always gets one, because its payer is not known before it has sent a request.
+     * Gives a new connection its place. It always gets one, because its payer is not known before it has sent a request. The
+     * caller must {@linkplain Lease#end end} the lease when the connection closes.
      *
-     * @param abort closes the channel, when the lease has had to give way; called on any thread
+     * @param abort closes the connection when its lease has been displaced; called on any thread
      */
-    synchronized Lease open(Channel channel, GatewayPayer address, Runnable abort) {
-        while (connections.held.total() >= connections.capacity) {
+    public synchronized Lease open(GatewayPayer address, Runnable abort) {
+        while (!connections.hasRoomFor(1)) {
             connections.displace(yieldingToNewConnection());
         }
-        Lease lease = new Lease(abort);
+        Lease lease = new Lease(address, abort);
         lease.arriveFrom(address);
-        channel.closeFuture().addListener(closed -> lease.end());
         return lease;
     }
 
-    /** A new connection may be a governor's, so those that are arriving can take most of the anonymous tier's share. */
+    /** The oldest connection of the largest payer; but arriving ones are spared until they exceed their proportion. */
     private Lease yieldingToNewConnection() {
-        Lease largest = connections.held.oldestOfLargest();
-        long arriving = connections.held.total(Tier.ANONYMOUS, ARRIVING);
-        long settled = connections.held.total(Tier.ANONYMOUS, SETTLED);
-        boolean isProtected = largest.payer.tier() == Tier.ANONYMOUS && arriving <= ARRIVING_FOR_ONE_SETTLED * settled;
-        return isProtected ? connections.held.oldestOfLargest(Tier.ANONYMOUS, SETTLED) : largest;
+        PayerTree<Lease> held = connections.held();
+        Lease largest = held.oldestOfLargest();
+        long arriving = held.total(Tier.ANONYMOUS, ARRIVING);
+        long settled = held.total(Tier.ANONYMOUS, SETTLED);
+        boolean sparesArriving = largest.payer.isAnonymous() && arriving <= ARRIVING_PER_SETTLED * settled;
+        return sparesArriving ? held.oldestOfLargest(Tier.ANONYMOUS, SETTLED) : largest;
     }
 
-    /** Counts a problem, if a limit caused it. */
-    synchronized void refused(GatewayPayer payer, HttpProblem problem) {
-        if (LIMIT_STATUSES.contains(problem.status)) {
-            refusals.computeIfAbsent(problem.reason, reason -> new EnumMap<>(Tier.class))
+    /** Counts a problem for the metrics, if a limit caused it. */
+    public synchronized void countRefusal(GatewayPayer payer, HttpProblem problem) {
+        if (STATUSES_OF_LIMITS.contains(problem.status())) {
+            refusalsByReason
+                    .computeIfAbsent(problem.reason(), reason -> new EnumMap<>(Tier.class))
                     .merge(payer.tier(), 1L, Long::sum);
         }
     }
 
     /** What one connection holds. After its end it can take nothing. */
-    final class Lease {
+    public final class Lease {
         private final Runnable abort;
         private GatewayPayer payer;
+        /** The address that pays unless the present request shows a better payer; empty once that is decided. */
         private Optional<GatewayPayer> arrivingFrom = Optional.empty();
+
         private boolean ended;
 
-        private Lease(Runnable abort) {
+        private Lease(GatewayPayer address, Runnable abort) {
+            this.payer = address;
             this.abort = abort;
         }
 
+        GatewayPayer payer() {
+            return payer;
+        }
+
         /**
-         * Marks the connection as one whose payer is not known yet. Such connections are a group of their own in the anonymous
-         * tier, so a governor has time to sign in even from an address whose other connections are being displaced.
-         * A connection that has signed in keeps its place until its next request has been judged.
+         * Notes that a request has begun whose payer is not known yet. An anonymous connection counts as arriving again. A
+         * connection that has signed in keeps its place until the request has been judged.
          */
-        void arriveFrom(GatewayPayer address) {
+        public void arriveFrom(GatewayPayer address) {
             arrivingFrom = Optional.of(address);
-            if (payer == null || payer.tier() == Tier.ANONYMOUS) {
+            if (payer.isAnonymous()) {
                 place(address, ARRIVING);
             }
         }
 
         /** Notes who pays for a request. An anonymous one still counts as arriving, so that it can get a prompt answer. */
-        void admit(GatewayPayer next) {
-            if (next.tier() == Tier.ANONYMOUS) {
+        public void admit(GatewayPayer next) {
+            if (next.isAnonymous()) {
                 arrivingFrom = Optional.of(next);
                 place(next, ARRIVING);
             } else {
@@ -118,7 +136,7 @@ final class GatewayPlaces {
         }
 
         /** Ends the arrival of a connection that has shown no better payer than its address. */
-        void settle() {
+        public void settle() {
             arrivingFrom.ifPresent(this::moveTo);
         }
 
@@ -128,11 +146,12 @@ final class GatewayPlaces {
             place(next, SETTLED);
         }
 
-        private void place(GatewayPayer next, String anonymousGroup) {
+        private void place(GatewayPayer next, String groupIfAnonymous) {
             synchronized (GatewayPlaces.this) {
                 payer = next;
                 if (!ended) {
-                    connections.held.put(this, next.tier() == Tier.ANONYMOUS ? next.within(anonymousGroup) : next, 1);
+                    GatewayPayer grouped = next.isAnonymous() ? next.within(groupIfAnonymous) : next;
+                    connections.held().put(this, grouped, 1);
                 }
             }
         }
@@ -142,13 +161,20 @@ final class GatewayPlaces {
          *
          * @throws HttpProblem when the payer has its share
          */
-        void holdBytes(long size) {
+        public void holdBytes(long size) {
             synchronized (GatewayPlaces.this) {
-                memory.held.remove(this);
-                if (size > FREE_BYTES && !memory.take(this, size)) {
-                    throw HttpProblem.busy("the requests and answers under way fill " + (MAX_BYTES >> 20)
+                releaseBytes();
+                if (size > FREE_BYTES && !tryToTake(memory, size)) {
+                    throw HttpProblem.busy("the requests and answers under way fill " + MEMORY_MIB
                             + " MiB, and this client has its share of them");
                 }
+            }
+        }
+
+        /** Gives back the memory that it holds. */
+        public void releaseBytes() {
+            synchronized (GatewayPlaces.this) {
+                memory.held().remove(this);
             }
         }
 
@@ -157,105 +183,74 @@ final class GatewayPlaces {
          *
          * @throws HttpProblem when the payer has its share
          */
-        void holdStream() {
+        public void holdStream() {
             synchronized (GatewayPlaces.this) {
-                List<Long> totals = streams.held.totalsOf(payer);
-                if (totals.get(totals.size() - 1) >= maxStreamsEach || !streams.take(this, 1)) {
-                    throw HttpProblem.busy("this client has its share of the " + streams.capacity
-                            + " streams, which is at most " + maxStreamsEach);
+                boolean isAtMaximum = streams.held().totalOfClient(payer) >= maxStreamsPerClient;
+                if (isAtMaximum || !tryToTake(streams, 1)) {
+                    throw HttpProblem.busy("this client has its share of the " + streams.capacity()
+                            + " streams, which is at most " + maxStreamsPerClient);
                 }
             }
         }
 
-        private void end() {
+        private boolean tryToTake(PlacePool pool, long amount) {
+            return !ended && pool.tryToTake(this, amount);
+        }
+
+        /** Gives back all that it holds. Idempotent. */
+        public void end() {
             synchronized (GatewayPlaces.this) {
                 ended = true;
-                pools().forEach(pool -> pool.held.remove(this));
+                pools().forEach(pool -> pool.held().remove(this));
             }
+        }
+
+        /** Ends the lease at once, and has its connection closed. */
+        void revoke() {
+            end();
+            abort.run();
         }
     }
 
-    private final class Pool {
-        final String resource;
-        final long capacity;
-        final PayerTree<Lease> held = new PayerTree<>();
-        final Map<Tier, Long> displaced = new EnumMap<>(Tier.class);
-        Optional<Long> lastFullAt = Optional.empty();
-
-        Pool(String resource, long capacity) {
-            this.resource = resource;
-            this.capacity = capacity;
-        }
-
-        boolean take(Lease lease, long amount) {
-            if (lease.ended) {
-                return false;
-            }
-            while (held.total() + amount > capacity) {
-                Optional<Lease> yielding = held.yieldingTo(lease.payer, amount);
-                if (yielding.isEmpty()) {
-                    lastFullAt = Optional.of(nanoTime.getAsLong());
-                    return false;
-                }
-                displace(yielding.get());
-            }
-            held.put(lease, lease.payer, amount);
-            return true;
-        }
-
-        void displace(Lease lease) {
-            lastFullAt = Optional.of(nanoTime.getAsLong());
-            displaced.merge(lease.payer.tier(), 1L, Long::sum);
-            lease.end();
-            lease.abort.run();
-        }
-    }
-
-    private List<Pool> pools() {
+    private List<PlacePool> pools() {
         return List.of(connections, streams, memory);
     }
 
-    synchronized List<String> warnings() {
-        return pools().stream()
-                .filter(pool -> pool.lastFullAt
-                        .filter(at -> nanoTime.getAsLong() - at < WARNING_NANOS)
-                        .isPresent())
-                .map(pool -> String.format(
-                        Locale.ROOT,
-                        "All %,d %s of the gateway were in use in the last minute, so the clients that had most were"
-                                + " cut off; the metric tallystick_gateway_places shows who uses them.",
-                        pool.capacity,
-                        pool.resource))
-                .toList();
+    /** One warning for each pool that was full in the last minute. */
+    public synchronized List<String> warnings() {
+        return pools().stream().flatMap(pool -> pool.warning().stream()).toList();
     }
 
-    synchronized List<Series> metrics() {
+    /** Capacity, use, displacements and refusals. The series of a family stand together, as Prometheus needs. */
+    public synchronized List<Series> metrics() {
         List<Series> all = new ArrayList<>();
-        for (Pool pool : pools()) {
-            all.add(series(
-                    "capacity", "Places that the gateway has", Map.of("resource", pool.resource), pool.capacity));
+        for (PlacePool pool : pools()) {
+            Map<String, String> labels = Map.of("resource", pool.resource());
+            all.add(series("capacity", "Places that the gateway has", labels, pool.capacity()));
         }
-        for (Pool pool : pools()) {
+        for (PlacePool pool : pools()) {
             for (Tier tier : Tier.values()) {
-                all.add(series("places", "Places in use", labels(pool, tier), pool.held.total(tier)));
+                long inUse = pool.held().total(tier);
+                all.add(series("places", "Places in use", labels(pool, tier), inUse));
             }
         }
-        for (Pool pool : pools()) {
+        for (PlacePool pool : pools()) {
             for (Tier tier : Tier.values()) {
-                long count = pool.displaced.getOrDefault(tier, 0L);
-                all.add(series("displaced_total", "Connections closed to make room", labels(pool, tier), count));
+                long displaced = pool.displaced(tier);
+                all.add(series("displaced_total", "Connections closed to make room", labels(pool, tier), displaced));
             }
         }
-        refusals.forEach((reason, counts) -> counts.forEach((tier, count) -> all.add(series(
-                "refusals_total",
-                "Requests refused at a limit",
-                Map.of("reason", reason, "tier", tier.label()),
-                count))));
+        refusalsByReason.forEach((reason, countsByTier) -> {
+            countsByTier.forEach((tier, count) -> {
+                Map<String, String> labels = Map.of("reason", reason, "tier", tier.label());
+                all.add(series("refusals_total", "Requests refused at a limit", labels, count));
+            });
+        });
         return all;
     }
 
-    private static Map<String, String> labels(Pool pool, Tier tier) {
-        return Map.of("resource", pool.resource, "tier", tier.label());
+    private static Map<String, String> labels(PlacePool pool, Tier tier) {
+        return Map.of("resource", pool.resource(), "tier", tier.label());
     }
 
     private static Series series(String name, String help, Map<String, String> labels, long value) {

@@ -1,150 +1,133 @@
 package org.tallystick.gateway.internal;
 
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import javax.net.ssl.SSLEngine;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.Metrics;
+import org.tallystick.api.Metrics.Series;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.TransportException;
 
-/** The socket and the threads of a gateway. */
+/** A running gateway. It puts the parts together, and owns the socket and all threads. Thread-safe. */
 public final class GatewayServer {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
+    /** How long {@link #close} lets the workers finish. */
+    private static final Duration WORKER_DRAIN_TIME = Duration.ofSeconds(1);
+
+    private final GatewaySettings settings;
+    private final NodeRuntime runtime;
+    private final GatewayAddresses addresses;
+    private final GatewayPlaces places;
+    private final ConnectionPipeline pipeline;
+    private final ListeningSocket socket;
+
+    private GatewayServer(Ledger ledger, GatewaySettings settings) {
+        String name = threadNameOf(ledger);
+        this.settings = settings;
+        this.runtime = new SystemRuntime(name, (thread, thrown) -> {}, SystemRuntime.CLOCK, WORKER_DRAIN_TIME);
+        this.addresses = new GatewayAddresses(settings.addresses());
+        this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
+        this.pipeline = new ConnectionPipeline(connectionServices(ledger), settings.tls(), runtime);
+        this.socket = new ListeningSocket(name);
+    }
+
+    /** The beginning of the names of all threads of a node's gateway. */
+    public static String threadNameOf(Ledger ledger) {
+        return "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
+    }
 
     /**
-     * The I/O threads, whatever the number of processors. While the processors are full each thread gets an equal part of them.
-     * One thread's part is too little for a flood of connections, and urgent ones then wait in the kernel's backlog, where no
-     * share protects them.
+     * Starts a gateway for a node.
+     *
+     * @throws TransportException when it cannot listen; it then leaves no thread behind
      */
-    private static final int LOOPS = 4;
-
-    private static final double MAX_HANDSHAKE_STEP_MILLIS = 5;
-
-    final GatewaySettings settings;
-    final Ledger ledger;
-    final NodeRuntime runtime;
-    final WorkBudgets budgets;
-    final GatewayPlaces places;
-    final Dispatcher dispatcher;
-    final EventFeed feed;
-    final Addresses addresses;
-    private final FairWorker handshakes;
-    private final List<ConnectionLoop> loops;
-
-    public GatewayServer(Ledger ledger, GatewaySettings settings) {
-        String name = "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
-        this.ledger = ledger;
-        this.settings = settings;
-        this.addresses = new Addresses(settings.addresses(), settings.origins());
-        this.runtime = new SystemRuntime(name, (failed, thrown) -> {}, SystemRuntime.CLOCK, Duration.ofSeconds(1));
-        this.budgets = new WorkBudgets(settings.limits().workMillis(), runtime::nanoTime);
-        this.feed = new EventFeed(ledger, runtime, budgets);
-        this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
-        this.handshakes = new FairWorker("handshakes", runtime, budgets, MAX_HANDSHAKE_STEP_MILLIS);
-        this.dispatcher = new Dispatcher(ledger, settings, runtime, budgets, feed);
-        this.loops = IntStream.range(0, LOOPS)
-                .mapToObj(index -> new ConnectionLoop(name + "/io-" + index))
-                .toList();
+    public static GatewayServer start(Ledger ledger, GatewaySettings settings) {
+        GatewayServer server = new GatewayServer(ledger, settings);
+        server.listen();
+        LOG.info("the gateway is at {}", server.uri());
+        return server;
     }
 
-    public GatewayServer start() {
-        ServerSocketChannel socket = null;
+    private ConnectionServices connectionServices(Ledger ledger) {
+        GatewayTimeouts timeouts = new GatewayTimeouts(settings.limits().timeout());
+        WorkBudgets budgets = new WorkBudgets(settings.limits().workMillis(), runtime::nanoTime);
+        Readers readers = new Readers(ledger, settings.readers(), settings.publicScopes(), runtime, budgets);
+        EventFeed feed = new EventFeed(ledger, runtime, budgets);
+
+        List<Route> routes = new ArrayList<>();
+        routes.add(new SubmitRoute(ledger, budgets, readers).route());
+        routes.addAll(new DraftRoutes(ledger).routes());
+        routes.addAll(new NodeRoutes(ledger).routes());
+        routes.addAll(new ChainRoutes(ledger).routes());
+        routes.addAll(new ProofRoutes(ledger).routes());
+        routes.addAll(new ContractRoutes(ledger, timeouts.query()).routes());
+        routes.addAll(new ListRoutes(ledger).routes());
+        routes.addAll(new AttachmentRoutes(ledger).routes());
+        routes.addAll(new StreamRoutes(ledger, feed).routes());
+        routes.add(new OpenApiRoute(ledger, routes).route()); // describes the routes above
+        if (settings.application().isPresent()) {
+            routes.add(new ApplicationRoute(settings.application().get(), runtime, timeouts.applicationCall()).route());
+        }
+        RouteTable table = new RouteTable(routes, new PageFiles(settings.application()));
+
+        Dispatcher dispatcher =
+                new Dispatcher(table, readers, budgets, () -> ledger.head().height(), runtime);
+        CorsPolicy cors = new CorsPolicy(settings.origins());
+        HeadReader headReader = new HeadReader(addresses, cors, settings.proxies());
+        IntSupplier maxTransactionBytes = () -> ledger.config().parameters().maxTransactionBytes();
+        SizeLimits sizes =
+                new SizeLimits(maxTransactionBytes, settings.application().isPresent());
+        return new ConnectionServices(
+                headReader, cors, sizes, timeouts, places, budgets, dispatcher, feed, runtime::nanoTime);
+    }
+
+    private void listen() {
+        InetSocketAddress local = settings.local();
         try {
-            socket = ServerSocketChannel.open();
-            socket.bind(settings.local(), NetUtil.SOMAXCONN);
-            addresses.listening(
-                    (InetSocketAddress) socket.getLocalAddress(), settings.tls().isPresent());
-            for (ConnectionLoop loop : loops) {
-                loop.start(socket, this::accept);
-            }
+            socket.open(
+                    local, bound -> addresses.listeningOn(bound, settings.tls().isPresent()), this::accept);
         } catch (IOException | RuntimeException e) {
             close();
-            closeUnused(socket, e);
-            throw new TransportException(
-                    "the gateway cannot listen on " + settings.local().getHostString() + ":"
-                            + settings.local().getPort() + ": " + e.getMessage(),
-                    e);
-        }
-        LOG.info("the gateway is at {}", addresses.first());
-        return this;
-    }
-
-    private static void closeUnused(ServerSocketChannel socketOrNull, Exception cause) {
-        try {
-            if (socketOrNull != null) {
-                socketOrNull.close();
-            }
-        } catch (IOException e) {
-            cause.addSuppressed(e);
+            String address = local.getHostString() + ":" + local.getPort();
+            throw new TransportException("the gateway cannot listen on " + address + ": " + e.getMessage(), e);
         }
     }
 
     private HttpConnection accept(Channel channel) {
-        HttpConnection connection = new HttpConnection(this, channel);
-        channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(2_048, 2_048, InboundGate.MAX_READ));
-        channel.pipeline().addLast(connection.gate);
-        settings.tls().ifPresent(context -> {
-            SSLEngine engine = context.get().createSSLEngine();
-            engine.setUseClientMode(false);
-            engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-            channel.pipeline().addLast(new SslHandler(engine, step -> handshake(connection.peer(), channel, step)));
-        });
-        channel.pipeline()
-                .addLast(new HttpServerCodec(HttpConnection.MAX_HEAD, HttpConnection.MAX_HEAD, 64 << 10), connection);
-        return connection;
+        InetSocketAddress peer = (InetSocketAddress) channel.remoteAddress();
+        return pipeline.attach(channel, peer.getAddress());
     }
 
-    /** The costly steps of TLS take turns on a thread of their own, so that they delay no connection that is open. */
-    private void handshake(GatewayPayer payer, Channel channel, Runnable step) {
-        CompletableFuture<Boolean> queued = handshakes.submit(payer, () -> {
-            step.run();
-            return true;
-        });
-        ChannelFutureListener cancel = closed -> queued.cancel(false);
-        channel.closeFuture().addListener(cancel);
-        queued.thenRun(() -> channel.closeFuture().removeListener(cancel));
-    }
-
+    /** The address to tell people. */
     public URI uri() {
         return addresses.first();
     }
 
+    /** What the node's health says of the gateway. */
     public List<String> warnings() {
-        return places.warnings();
+        List<String> warnings = new ArrayList<>(places.warnings());
+        if (socket.hasStopped()) {
+            warnings.add("The gateway has stopped, and answers no client. The log says why; restart the node.");
+        }
+        return warnings;
     }
 
-    public List<Metrics.Series> metrics() {
+    public List<Series> metrics() {
         return places.metrics();
     }
 
-    /** Whether an I/O thread has ended. */
-    public boolean hasStopped() {
-        return loops.stream().anyMatch(ConnectionLoop::hasStopped);
-    }
-
+    /** Closes the socket and all connections, and waits for the threads to end. */
     public void close() {
-        List<Thread> threads = new ArrayList<>();
-        for (ConnectionLoop loop : loops) {
-            loop.close().ifPresent(threads::add);
-        }
+        List<Thread> ioThreads = socket.close();
         runtime.close();
-        SystemRuntime.joinAll(threads, SystemRuntime.DRAIN);
+        SystemRuntime.joinAll(ioThreads, SystemRuntime.DRAIN);
     }
 }

@@ -32,6 +32,6 @@ public record GatewaySettings(
         Set<String> origins,
         TrustedProxies proxies,
         Set<AccountId> readers,
-        Set<String> publicScopes,
+        Set<AccessScope> publicScopes,
         GatewayLimits limits,
         Optional<WebApplication> application) {}

@@ -28,6 +28,7 @@ final class GeneratedNames {
         return new GeneratedNames("*");
     }
 
+    /** Generators make several methods for each operation. */
     static GeneratedNames ofOperations() {
         return new GeneratedNames(
                 "*",
@@ -69,6 +70,10 @@ final class GeneratedNames {
         List<String> derived = derivations.stream()
                 .map(derivation -> joined(derivation.replace("*", name)).toLowerCase(Locale.ROOT))
                 .toList();
-        return derived.stream().noneMatch(taken::contains) && taken.addAll(derived);
+        if (derived.stream().anyMatch(taken::contains)) {
+            return false;
+        }
+        taken.addAll(derived);
+        return true;
     }
 }

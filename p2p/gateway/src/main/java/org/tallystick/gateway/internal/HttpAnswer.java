@@ -1,19 +1,22 @@
 package org.tallystick.gateway.internal;
 
-import java.util.List;
+import java.util.Map;
 import org.tallystick.model.Bytes;
 
 /**
  * A whole response.
  *
- * @param allowed the methods for the header {@code Allow}; empty unless the status is 405
+ * @param headers those that only this response has, by name in lower case
  */
-record HttpAnswer(int status, String type, Bytes body, boolean gzipped, List<String> allowed) {
-    HttpAnswer(int status, String type, Bytes body, boolean gzipped) {
-        this(status, type, body, gzipped, List.of());
+public record HttpAnswer(HttpStatus status, String mediaType, Bytes body, Map<String, String> headers)
+        implements GatewayReply {
+
+    public static HttpAnswer ok(String mediaType, Bytes body) {
+        return new HttpAnswer(HttpStatus.OK, mediaType, body, Map.of());
     }
 
-    static HttpAnswer json(int status, Object document) {
-        return new HttpAnswer(status, "application/json", RecordJson.bytes(document), false);
+    /** @param document a record of {@link Documents}, or a map of plain JSON values */
+    public static HttpAnswer json(HttpStatus status, Object document) {
+        return new HttpAnswer(status, MediaTypes.JSON, RecordJson.bytes(document), Map.of());
     }
 }

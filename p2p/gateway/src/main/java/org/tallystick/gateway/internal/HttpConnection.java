@@ -1,6 +1,5 @@
 package org.tallystick.gateway.internal;
 
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -10,383 +9,411 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.gateway.internal.Dispatcher.AdmittedRequest;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * One connection, with one request at a time and a deadline in each stage. Only on the connection's thread.
+ * One connection, with one request at a time and a deadline in each {@link ConnectionStage}. Only on the connection's thread.
  *
  * <p>A request is admitted on its head alone: route, reader and budget. Only then does its body get memory, at the cost of the
- * payer that this has shown. The end of the channel ends the lease and the request, and so frees all that they hold.
+ * payer that the head has shown. Its work begins when it is admitted and has arrived whole; these happen in either order.
+ *
+ * <p>The end of the channel ends the lease and the request, and so frees all that they hold.
  */
-final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
-    static final int MAX_HEAD = 8 << 10;
-
+final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
+        implements InboundGate.GateListener, ConnectionLoop.LoopConnection {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
-    private static final int MAX_BODY = 4 << 20;
-    /** How long a new connection counts as arriving, how late a client without budget is answered, and how long a client has to
-     * read a last answer. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private enum Stage {
+    /** How long a connection that shows no better payer than its address counts as arriving. */
+    private static final Duration ARRIVAL_TIME = Duration.ofSeconds(1);
+    /** How late a client without budget is answered, so that one that ignores its budget cannot keep this thread busy. */
+    private static final Duration PENALTY_DELAY = Duration.ofSeconds(1);
+    /** How long a client has to read its last answer. */
+    private static final Duration LINGER_TIME = Duration.ofSeconds(1);
+
+    private enum ConnectionStage {
+        /** Waits for the first byte of a request. */
         IDLE,
+        /** Receives the head or the body. */
         READING,
+        /** Waits for the reply. */
         WORKING,
+        /** Holds back the answer of a client without budget. */
         DELAYING,
+        /** Writes a whole answer. */
         WRITING,
+        /** Writes events until the connection ends. */
         STREAMING,
+        /** Has written its last answer. */
         LINGERING
     }
 
-    final InboundGate gate = new InboundGate(this);
-
-    private final GatewayServer server;
+    private final ConnectionServices services;
     private final Channel channel;
     private final InetAddress peer;
     private final GatewayPayer peerAsPayer;
+    private final InboundGate gate = new InboundGate(this);
     private final GatewayPlaces.Lease lease;
     private final ResponseWriter writer;
-    private Stage stage;
-    private long since;
+
+    private ConnectionStage stage;
+    private long stageBeganAtNanos;
     private boolean hasAnswered;
 
-    // These belong to the present request, and are null until it has come far enough.
-    private HttpRequest head;
-    private GatewayRequest request;
-    private ByteArrayOutputStream body;
-    private int chunks;
-    private Route route;
-    private HttpAnswer delayed;
-    private EventFeed.Follower follower;
+    // These belong to the present request. A head that is refused at once gives no request.
+    private Optional<HttpRequest> head = Optional.empty();
+    private Optional<IncomingRequest> request = Optional.empty();
+    private Optional<HttpAnswer> delayedAnswer = Optional.empty();
+    private Optional<StreamFollower> follower = Optional.empty();
 
-    HttpConnection(GatewayServer server, Channel channel) {
-        this.server = server;
+    /** @param peer the other end of the connection, which may be a proxy */
+    HttpConnection(ConnectionServices services, Channel channel, InetAddress peer) {
+        this.services = services;
         this.channel = channel;
-        this.peer = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+        this.peer = peer;
         this.peerAsPayer = GatewayPayer.of(peer);
-        this.lease = server.places.open(channel, peerAsPayer, this::giveWay);
-        this.writer = new ResponseWriter(channel, server.addresses, timeout().multipliedBy(2));
-        channel.closeFuture().addListener(closed -> forgetRequest());
-        enter(Stage.IDLE);
+        this.writer =
+                new ResponseWriter(channel, services.cors(), services.timeouts().keepAlive());
+        this.lease = services.places().open(peerAsPayer, this::abortFromAnyThread);
+        channel.closeFuture().addListener(closed -> {
+            lease.end();
+            forgetRequest();
+        });
+        enter(ConnectionStage.IDLE);
     }
 
-    private Duration timeout() {
-        return server.settings.limits().timeout();
+    /** The handler that must stand first in the pipeline. */
+    InboundGate gate() {
+        return gate;
     }
 
-    private void enter(Stage next) {
+    private void enter(ConnectionStage next) {
         stage = next;
-        since = server.runtime.nanoTime();
+        stageBeganAtNanos = services.nanoTime().getAsLong();
     }
 
-    /** The other end of the connection, which may be a proxy. */
-    GatewayPayer peer() {
-        return peerAsPayer;
+    private boolean isReading() {
+        return stage == ConnectionStage.READING && channel.isActive();
     }
 
+    /** False for a request that the connection has left behind, whose callbacks can still come. */
+    private boolean isPresent(IncomingRequest incoming) {
+        return request.equals(Optional.of(incoming));
+    }
+
+    /** The best payer that is known by now. */
     private GatewayPayer payer() {
-        return request != null ? request.payer : client();
+        if (request.isPresent()) {
+            return request.get().progress().payer();
+        }
+        return head.map(this::clientOf).orElse(peerAsPayer);
     }
 
-    private GatewayPayer client() {
-        if (head == null) {
-            return peerAsPayer;
-        }
-        InetAddress client =
-                server.settings.proxies().clientOf(peer, head.headers().getAll(TrustedProxies.HEADER));
+    private GatewayPayer clientOf(HttpRequest arrived) {
+        InetAddress client = services.headReader().clientOf(arrived, peer);
         return client.equals(peer) ? peerAsPayer : GatewayPayer.of(client);
     }
 
-    /** Called on the thread of the connection that needs the room. */
-    private void giveWay() {
-        try {
-            channel.eventLoop().execute(this::abort);
-        } catch (RejectedExecutionException closing) {
-            LOG.debug("a displaced connection ends with its loop", closing);
-        }
-    }
+    // Reading a request
 
-    void abort() {
-        gate.abort(stage == Stage.WRITING || stage == Stage.STREAMING);
-    }
-
-    void bytesArrive() {
-        if (stage == Stage.IDLE) {
-            enter(Stage.READING);
+    @Override
+    public void onBytes() {
+        if (stage == ConnectionStage.IDLE) {
+            enter(ConnectionStage.READING);
         }
     }
 
     @Override
+    public int maxBodyBytes() {
+        return services.sizes().maxBodyBytes(head);
+    }
+
+    @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-        if (stage != Stage.READING || !channel.isActive()) { // pipelined: the client gets its first answer only
+        if (!isReading()) { // a client that pipelines requests gets its first answer only
             gate.discard();
             return;
         }
         try {
             if (part.decoderResult().isFailure()) {
-                throw new HttpProblem(
-                        400,
-                        "MALFORMED",
-                        "expected HTTP/1.1 with at most " + MAX_HEAD + " bytes each of request line and headers");
+                throw HttpProblem.malformed("expected HTTP/1.1 with at most " + SizeLimits.MAX_HEAD_BYTES
+                        + " bytes each of request line and headers");
             }
-            if (part instanceof HttpRequest begun) {
-                begin(begun);
+            if (part instanceof HttpRequest arrived) {
+                onHead(arrived);
             }
-            if (part instanceof HttpContent content) {
-                append(content);
+            if (part instanceof HttpContent chunk) {
+                request.orElseThrow().append(chunk.content(), maxBodyBytes());
             }
             if (part instanceof LastHttpContent) {
-                request.setBody(body.toByteArray());
-                body = null;
-                enter(Stage.WORKING);
-                if (route != null) {
-                    server.dispatcher.work(route, request);
-                }
+                onEndOfBody(request.orElseThrow());
             }
         } catch (RuntimeException e) {
             refuse(HttpProblem.of(e));
         }
     }
 
-    private void begin(HttpRequest begun) {
-        head = begun;
-        GatewayPayer address = client();
-        lease.arriveFrom(address);
-        GatewayRequest asked = new GatewayRequest(head, server.addresses.admit(head), address);
-        if (HttpUtil.getContentLength(head, 0L) > maxBody()) {
-            throw tooLarge();
+    private void onHead(HttpRequest arrived) {
+        head = Optional.of(arrived);
+        GatewayPayer client = clientOf(arrived);
+        lease.arriveFrom(client);
+        GatewayRequest parsed = services.headReader().read(arrived, client);
+        if (HttpUtil.getContentLength(arrived, 0L) > maxBodyBytes()) {
+            throw SizeLimits.tooLarge(maxBodyBytes());
         }
-        request = asked;
-        body = new ByteArrayOutputStream();
-        chunks = 0;
-        asked.answer.whenCompleteAsync((answer, fault) -> answered(asked, answer, fault), channel.eventLoop());
-        server.dispatcher.admit(asked).thenAcceptAsync(found -> admitted(asked, found), channel.eventLoop());
+        RequestProgress progress = new RequestProgress(client);
+        IncomingRequest incoming = new IncomingRequest(arrived, progress, lease);
+        request = Optional.of(incoming);
+        Executor thisThread = channel.eventLoop();
+        progress.reply().whenCompleteAsync((reply, fault) -> onReply(incoming, reply, fault), thisThread);
+        services.dispatcher()
+                .admit(parsed, progress)
+                .thenAcceptAsync(admitted -> onAdmitted(incoming, admitted), thisThread);
     }
 
-    private void append(HttpContent content) {
-        int more = content.content().readableBytes();
-        if (more > 0 && !head.method().equals(HttpMethod.POST)) {
-            throw new HttpProblem(400, "MALFORMED", "only a POST has a body");
-        } else if (InboundGate.areTooManyPieces(++chunks / 2, body.size() / 2)) {
-            throw InboundGate.inPieces();
-        } else if (body.size() + more > maxBody()) {
-            throw tooLarge();
-        }
-        request.size = body.size() + more;
-        if (route != null) { // until then the gate bounds it
-            lease.holdBytes(request.size);
-        }
-        body.writeBytes(ByteBufUtil.getBytes(content.content()));
+    private void onEndOfBody(IncomingRequest incoming) {
+        incoming.completeBody();
+        enter(ConnectionStage.WORKING);
+        incoming.admitted().ifPresent(services.dispatcher()::work);
     }
 
-    private void admitted(GatewayRequest asked, Route found) {
-        if (asked != request || asked.answer.isDone()) {
+    private void onAdmitted(IncomingRequest incoming, AdmittedRequest admitted) {
+        CompletableFuture<GatewayReply> reply = incoming.progress().reply();
+        if (!isPresent(incoming) || reply.isDone()) {
             return;
         }
-        lease.admit(asked.payer);
         try {
-            lease.holdBytes(asked.size);
-        } catch (HttpProblem e) {
-            asked.answer.completeExceptionally(e);
+            incoming.admit(admitted);
+        } catch (HttpProblem noMemory) {
+            reply.completeExceptionally(noMemory);
             return;
         }
-        route = found;
         gate.admit();
-        if (stage == Stage.WORKING) {
-            server.dispatcher.work(route, asked);
-        } else if (HttpUtil.is100ContinueExpected(head)) {
+        if (stage == ConnectionStage.WORKING) { // the body has arrived already
+            services.dispatcher().work(admitted);
+        } else if (HttpUtil.is100ContinueExpected(incoming.head())) {
             writer.writeContinue();
         }
     }
 
-    /** Room for the largest transaction in hexadecimal. */
-    int maxBody() {
-        if (head != null
-                && head.uri().startsWith(Route.APP)
-                && server.settings.application().isPresent()) {
-            return MAX_BODY;
-        }
-        return Math.min(2 * server.ledger.config().parameters().maxTransactionBytes() + 4 * MAX_HEAD, MAX_BODY);
-    }
-
-    HttpProblem tooLarge() {
-        return new HttpProblem(413, "TOO_LARGE", "a request has at most " + maxBody() + " bytes");
-    }
-
     /** Takes no more input. A request that has not arrived whole gets the problem as its answer. */
-    void refuse(HttpProblem problem) {
+    @Override
+    public void refuse(HttpProblem problem) {
         gate.discard();
-        if (stage != Stage.READING || !channel.isActive()) {
+        if (!isReading()) {
             return;
         }
-        body = null;
-        enter(Stage.WORKING);
-        if (request != null) {
-            request.answer.completeExceptionally(problem);
-        } else {
-            server.budgets.chargeWithinBudget(payer(), 1);
-            answerWith(problem);
+        enter(ConnectionStage.WORKING);
+        if (request.isPresent()) {
+            request.get().dropBody();
+            request.get().progress().reply().completeExceptionally(problem);
+        } else { // the dispatcher has not seen it, and so does not charge for it
+            services.budgets().chargeWithinBudget(payer(), RequestCharges.REQUEST_MILLIS);
+            sendProblem(problem);
         }
     }
 
-    /** The client goes on sending what is discarded. A hang-up is not seen without reading, so a stream must end now. */
-    void stopReading() {
-        gate.setReading(false);
-        if (stage == Stage.STREAMING) {
+    /** A hang-up is not seen without reading, so a stream must end now. Every other stage has a deadline. */
+    @Override
+    public void onReadingStopped() {
+        if (stage == ConnectionStage.STREAMING) {
             abort();
         }
     }
 
-    private void answered(GatewayRequest asked, Object answer, Throwable fault) {
-        if (asked != request) {
+    // Answering
+
+    private void onReply(IncomingRequest incoming, GatewayReply reply, Throwable fault) {
+        if (!isPresent(incoming)) {
             return;
         }
-        if (stage == Stage.READING) { // it was refused on its head
+        if (stage == ConnectionStage.READING) { // it was refused on its head
             gate.discard();
         }
-        body = null;
-        asked.dropWork();
-        lease.holdBytes(0);
-        try {
-            if (fault != null) {
-                throw HttpProblem.of(fault);
-            } else if (answer instanceof EventFeed.Wanted wanted) {
-                stream(wanted);
-            } else if (!asked.scope.equals(Route.PUBLIC)) {
-                lease.holdBytes(((HttpAnswer) answer).body().size());
-                send((HttpAnswer) answer, false);
-            } else { // all clients share the bytes of a file
-                send((HttpAnswer) answer, hasAnswered && !server.budgets.allows(asked.payer));
-            }
-        } catch (HttpProblem problem) {
-            answerWith(problem);
-        }
-    }
-
-    private void answerWith(HttpProblem problem) {
-        lease.settle();
-        server.places.refused(payer(), problem);
-        send(problem.answer(), problem.status == 429 || !server.budgets.allows(payer()));
-    }
-
-    private void stream(EventFeed.Wanted wanted) {
-        if (head.method().equals(HttpMethod.HEAD)) {
-            send(new HttpAnswer(200, EventFeed.TYPE, Bytes.EMPTY, false), false);
+        incoming.dropBody();
+        incoming.progress().dropWork();
+        lease.releaseBytes();
+        if (fault != null) {
+            sendProblem(HttpProblem.of(fault));
             return;
         }
-        GatewayRequest asked = request;
+        try {
+            if (reply instanceof EventStream stream) {
+                beginStream(incoming, stream);
+            } else {
+                sendAnswer(incoming, (HttpAnswer) reply);
+            }
+        } catch (HttpProblem noRoom) {
+            sendProblem(noRoom);
+        }
+    }
+
+    /**
+     * A public answer needs no memory of its own, since all clients share the bytes of a file. It is never refused, so a client
+     * without budget gets it late; but not as the first answer on a connection, which may be for a probe.
+     */
+    private void sendAnswer(IncomingRequest incoming, HttpAnswer answer) {
+        boolean isPublic = incoming.admitted()
+                .filter(admitted -> admitted.route().isPublic())
+                .isPresent();
+        if (!isPublic) {
+            lease.holdBytes(answer.body().size());
+            write(answer);
+        } else if (hasAnswered && !services.budgets().allows(payer())) {
+            writeLate(answer);
+        } else {
+            write(answer);
+        }
+    }
+
+    private void sendProblem(HttpProblem problem) {
+        GatewayPayer payer = payer();
+        lease.settle();
+        services.places().countRefusal(payer, problem);
+        if (problem.status() == HttpStatus.TOO_MANY_REQUESTS
+                || !services.budgets().allows(payer)) {
+            writeLate(problem.answer());
+        } else {
+            write(problem.answer());
+        }
+    }
+
+    private void beginStream(IncomingRequest incoming, EventStream stream) {
+        if (incoming.head().method().equals(HttpMethod.HEAD)) {
+            write(HttpAnswer.ok(MediaTypes.EVENT_STREAM, Bytes.EMPTY));
+            return;
+        }
         lease.settle();
         lease.holdStream();
-        follower = server.feed.follow(wanted, asked, channel, lease, () -> server.dispatcher.authorize(asked));
-        writer.beginStream(head);
-        enter(Stage.STREAMING);
-        follower.wake();
+        StreamFollower started =
+                new StreamFollower(stream, incoming.admitted().orElseThrow(), channel, lease, services);
+        follower = Optional.of(started);
+        writer.beginStream(incoming.head());
+        enter(ConnectionStage.STREAMING);
+        started.wake();
     }
 
-    /** @param late so that a client that ignores its budget cannot keep this thread busy */
-    private void send(HttpAnswer answer, boolean late) {
-        if (late) {
-            delayed = answer;
-            enter(Stage.DELAYING);
-            return;
-        }
-        boolean goesOn = head != null && HttpUtil.isKeepAlive(head) && !gate.isDiscarding();
-        enter(Stage.WRITING);
-        writer.write(head, answer, goesOn, () -> written(goesOn));
+    private void writeLate(HttpAnswer answer) {
+        delayedAnswer = Optional.of(answer);
+        enter(ConnectionStage.DELAYING);
     }
 
-    private void written(boolean goesOn) {
+    private void write(HttpAnswer answer) {
+        boolean staysOpen = head.filter(HttpUtil::isKeepAlive).isPresent() && !gate.isDiscarding();
+        enter(ConnectionStage.WRITING);
+        writer.write(head, answer, staysOpen, () -> onWritten(staysOpen));
+    }
+
+    private void onWritten(boolean staysOpen) {
         hasAnswered = true;
         lease.settle();
-        lease.holdBytes(0);
+        lease.releaseBytes();
         if (gate.isDiscarding()) { // closing with unread input would reset the connection, and lose the answer
-            enter(Stage.LINGERING);
-        } else if (goesOn) {
+            enter(ConnectionStage.LINGERING);
+        } else if (staysOpen) {
             forgetRequest();
-            enter(Stage.IDLE);
+            enter(ConnectionStage.IDLE);
             gate.reset();
         } else {
-            enter(Stage.LINGERING);
+            enter(ConnectionStage.LINGERING);
             channel.close();
         }
     }
 
     private void forgetRequest() {
-        if (request != null) {
-            request.end();
-        }
-        head = null;
-        request = null;
-        body = null;
-        route = null;
-        delayed = null;
+        request.ifPresent(incoming -> {
+            incoming.dropBody();
+            incoming.progress().end();
+        });
+        head = Optional.empty();
+        request = Optional.empty();
+        delayedAnswer = Optional.empty();
     }
 
-    /** Ten times a second. */
-    void tick() {
+    // Deadlines and the end
+
+    @Override
+    public void tick() {
         if (!channel.isActive()) {
             return;
         }
-        long elapsed = server.runtime.nanoTime() - (stage == Stage.STREAMING ? follower.progressAt : since);
-        long timeouts = elapsed / timeout().toNanos();
-        boolean isBeingJudged = route == null && stage == Stage.WORKING;
-        if (!isBeingJudged && elapsed >= PAUSE_NANOS) {
+        long sinceNanos = follower.map(StreamFollower::lastReadyAtNanos).orElse(stageBeganAtNanos);
+        Duration waited = Duration.ofNanos(services.nanoTime().getAsLong() - sinceNanos);
+        if (!isBeingJudged() && waited.compareTo(ARRIVAL_TIME) >= 0) {
             lease.settle();
         }
-        switch (stage) {
-            case READING -> {
-                if (timeouts >= 1) {
-                    refuse(new HttpProblem(
-                            408,
-                            "TOO_SLOW",
-                            "a request must arrive within " + timeout().toMillis() + " ms"));
-                }
-            }
-            case WORKING -> {
-                if (timeouts >= (request.transaction.isPresent() ? 3 : 1)) {
-                    giveUp("no answer within " + timeouts * timeout().toMillis() + " ms");
-                }
-            }
-            case DELAYING -> {
-                if (elapsed >= PAUSE_NANOS) {
-                    send(delayed, false);
-                }
-            }
-            case LINGERING -> {
-                if (elapsed >= PAUSE_NANOS) {
-                    abort();
-                }
-            }
-            case IDLE, WRITING, STREAMING -> {
-                if (timeouts >= 3) {
-                    expire();
-                } else if (stage == Stage.STREAMING) {
-                    follower.wake();
-                }
-            }
-        }
-    }
-
-    private void expire() {
-        if (stage == Stage.IDLE) {
-            channel.close();
+        if (waited.compareTo(timeLimitOfStage()) >= 0) {
+            onDeadline();
         } else {
-            abort();
+            follower.ifPresent(StreamFollower::wake);
         }
     }
 
+    /** Whether a whole request waits for the check of its statement, which may yet show a better payer. */
+    private boolean isBeingJudged() {
+        return stage == ConnectionStage.WORKING
+                && request.flatMap(IncomingRequest::admitted).isEmpty();
+    }
+
+    private Optional<Hash> submittedTransaction() {
+        return request.flatMap(incoming -> incoming.progress().transaction());
+    }
+
+    private Duration timeLimitOfStage() {
+        GatewayTimeouts timeouts = services.timeouts();
+        return switch (stage) {
+            case READING -> timeouts.request();
+            case WORKING -> submittedTransaction().isPresent() ? timeouts.finality() : timeouts.request();
+            case DELAYING -> PENALTY_DELAY;
+            case LINGERING -> LINGER_TIME;
+            case IDLE, WRITING, STREAMING -> timeouts.idle();
+        };
+    }
+
+    private void onDeadline() {
+        long limitMillis = timeLimitOfStage().toMillis();
+        switch (stage) {
+            case IDLE -> channel.close();
+            case READING ->
+                refuse(new HttpProblem(
+                        HttpStatus.REQUEST_TIMEOUT, "TOO_SLOW", "a request must arrive within " + limitMillis + " ms"));
+            case WORKING -> giveUp("no answer within " + limitMillis + " ms");
+            case DELAYING -> write(delayedAnswer.orElseThrow());
+            case WRITING, STREAMING, LINGERING -> abort();
+        }
+    }
+
+    /** A transaction that the node has got may still become final, so its outcome is indeterminate and not a failure. */
     private void giveUp(String detail) {
-        request.answer.complete(request.transaction
-                .map(id -> TransactionRoutes.indeterminate(id, detail))
-                .orElseGet(() -> new HttpProblem(504, "TIMEOUT", detail).answer()));
+        HttpAnswer answer = submittedTransaction()
+                .map(id -> SubmitRoute.indeterminate(id, detail))
+                .orElseGet(() -> HttpProblem.timeout(detail).answer());
+        request.orElseThrow().progress().reply().complete(answer);
+    }
+
+    @Override
+    public void abort() {
+        boolean hasUnsentBytes = stage == ConnectionStage.WRITING || stage == ConnectionStage.STREAMING;
+        gate.abort(hasUnsentBytes);
+    }
+
+    /** Called on the thread of the connection that needs the room of this one. */
+    private void abortFromAnyThread() {
+        try {
+            channel.eventLoop().execute(this::abort);
+        } catch (RejectedExecutionException closing) {
+            LOG.debug("a displaced connection ends with its loop", closing);
+        }
     }
 
     @Override

@@ -5,34 +5,58 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 
-/** Sees the bytes of a connection before TLS and HTTP do, and decides how many they get. Only on the connection's thread. */
+/**
+ * Sees the bytes of a connection before TLS and HTTP do, and decides how many they get. It counts the reads and bytes of one
+ * request at a time. Only on the connection's thread.
+ */
 final class InboundGate extends ChannelDuplexHandler {
     /** The most bytes of one read from the socket. */
-    static final int MAX_READ = 16 << 10;
+    static final int MAX_READ_BYTES = 16 << 10;
     /** Enough for a TLS handshake and the largest head. Reading pauses here until the request is admitted. */
-    private static final int MAX_UNADMITTED = 32 << 10;
+    private static final int MAX_UNADMITTED_BYTES = 32 << 10;
+    /** With its head, its chunks and TLS, a request may be this many times as large as the largest body. */
+    private static final long FRAMING_FACTOR = 2;
 
-    private static final int FREE_READS = 16;
-    private static final int MIN_BYTES_A_READ = 64;
+    // A request may come in some pieces, and in a further one for each MIN_BYTES_PER_PIECE.
+    private static final int FREE_PIECES = 16;
+    private static final int MIN_BYTES_PER_PIECE = 64;
 
-    private final HttpConnection connection;
+    /** The connection behind a gate. */
+    interface GateListener {
+        /** The limit for the present request. */
+        int maxBodyBytes();
+
+        /** Bytes are about to be passed on. */
+        void onBytes();
+
+        /** The present request has exceeded a limit of the gate. */
+        void refuse(HttpProblem problem);
+
+        /** The client has gone on sending what is discarded, so the gate reads no more, and will not see it hang up. */
+        void onReadingStopped();
+    }
+
+    private final GateListener listener;
     private ChannelHandlerContext context;
     private int reads;
     private long bytes;
     private boolean admitted;
     private boolean discarding;
 
-    InboundGate(HttpConnection connection) {
-        this.connection = connection;
+    InboundGate(GateListener listener) {
+        this.listener = listener;
     }
 
     /** Whether bytes in this many pieces cost more to read than they are worth. */
     static boolean areTooManyPieces(int pieces, long bytes) {
-        return pieces > FREE_READS + bytes / MIN_BYTES_A_READ;
+        return pieces > FREE_PIECES + bytes / MIN_BYTES_PER_PIECE;
     }
 
-    static HttpProblem inPieces() {
-        return new HttpProblem(408, "TOO_SLOW", "send a request in pieces of at least " + MIN_BYTES_A_READ + " bytes");
+    static HttpProblem tooManyPieces() {
+        return new HttpProblem(
+                HttpStatus.REQUEST_TIMEOUT,
+                "TOO_SLOW",
+                "send a request in pieces of at least " + MIN_BYTES_PER_PIECE + " bytes");
     }
 
     @Override
@@ -46,24 +70,38 @@ final class InboundGate extends ChannelDuplexHandler {
         reads++;
         bytes += received.readableBytes();
         if (discarding) {
-            received.release();
-            if (bytes > 2L * connection.maxBody() || areTooManyPieces(reads / 2, bytes)) {
-                connection.stopReading();
-            }
-            return;
+            drop(received);
+        } else {
+            passOn(received);
         }
-        connection.bytesArrive();
-        context.fireChannelRead(received);
+    }
+
+    private void passOn(ByteBuf received) {
+        listener.onBytes();
+        context.fireChannelRead(received); // the connection may admit or discard in here
         if (areTooManyPieces(reads, bytes)) {
-            connection.refuse(inPieces());
-        } else if (bytes > 2L * connection.maxBody()) {
-            connection.refuse(connection.tooLarge());
-        } else if (!admitted && !discarding && bytes >= MAX_UNADMITTED) {
+            listener.refuse(tooManyPieces());
+        } else if (hasTooManyBytes()) {
+            listener.refuse(SizeLimits.tooLarge(listener.maxBodyBytes()));
+        } else if (!admitted && !discarding && bytes >= MAX_UNADMITTED_BYTES) {
             setReading(false);
         }
     }
 
-    /** Netty's decoders ask for more by themselves while they lack a whole message; a pause must hold against them. */
+    /** Twice as many reads are tolerated here, so that a client that was refused for their number can still get its answer. */
+    private void drop(ByteBuf received) {
+        received.release();
+        if (hasTooManyBytes() || areTooManyPieces(reads / 2, bytes)) {
+            setReading(false);
+            listener.onReadingStopped();
+        }
+    }
+
+    private boolean hasTooManyBytes() {
+        return bytes > FRAMING_FACTOR * listener.maxBodyBytes();
+    }
+
+    /** Netty's decoders ask for more while they lack a whole message; a pause must hold against them. */
     @Override
     public void read(ChannelHandlerContext unused) {
         if (context.channel().config().isAutoRead()) {
@@ -71,7 +109,7 @@ final class InboundGate extends ChannelDuplexHandler {
         }
     }
 
-    void setReading(boolean on) {
+    private void setReading(boolean on) {
         context.channel().config().setAutoRead(on);
     }
 
@@ -104,7 +142,11 @@ final class InboundGate extends ChannelDuplexHandler {
         return discarding;
     }
 
-    /** Closes at once: TLS does not wait to say goodbye, and the kernel keeps no unsent bytes. */
+    /**
+     * Closes at once. The gate stands before TLS, which therefore does not wait to say goodbye.
+     *
+     * @param dropUnsent whether to reset the connection, so that the kernel keeps no unsent bytes
+     */
     void abort(boolean dropUnsent) {
         if (dropUnsent && context.channel().isOpen()) {
             context.channel().config().setOption(ChannelOption.SO_LINGER, 0);

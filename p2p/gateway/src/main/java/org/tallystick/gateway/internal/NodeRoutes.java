@@ -1,10 +1,7 @@
 package org.tallystick.gateway.internal;
 
-import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.function.Predicate;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -18,123 +15,121 @@ import org.tallystick.gateway.internal.Documents.HealthReport;
 import org.tallystick.gateway.internal.Documents.NodeStatus;
 import org.tallystick.gateway.internal.Documents.PeerEntry;
 import org.tallystick.gateway.internal.Documents.QuotaEntry;
-import org.tallystick.gateway.internal.Route.Worker;
+import org.tallystick.gateway.internal.RouteDescription.AnswerFormat;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 
-/** Health, metrics and status of the node. */
-record NodeRoutes(Ledger ledger) {
-    List<Route> routes() {
-        return List.of(
-                Route.of(
-                        "getLiveness GET /health/live",
-                        Route.PUBLIC,
-                        Worker.NONE,
-                        HealthReport.class,
-                        "503 when the node needs a restart",
-                        request -> probe(health -> !health.needsRestart())),
-                Route.of(
-                        "getReadiness GET /health/ready",
-                        Route.PUBLIC,
-                        Worker.NONE,
-                        HealthReport.class,
-                        "503 unless calls can become final",
-                        request -> probe(Health::isRunning)),
-                Route.of(
-                        "getMetrics GET /metrics",
-                        "metrics",
-                        Worker.BLOCKS,
-                        "text/plain",
-                        "The node's figures for Prometheus",
-                        request -> metrics()),
-                Route.of(
-                        "getStatus GET /v1/status",
-                        Route.ALL,
-                        Worker.BLOCKS,
-                        NodeStatus.class,
-                        "Health, last block, validators, peers and governors",
-                        request -> status()),
-                Route.of(
-                        "getGenesis GET /v1/genesis",
-                        Route.CLIENT,
-                        Worker.BLOCKS,
-                        GenesisDocument.class,
-                        "The genesis, as bytes and as a genesis file",
-                        request -> new GenesisDocument(
-                                ledger.chainId(),
-                                GenesisCodec.encode(ledger.genesis()),
-                                GenesisJson.print(ledger.genesis()))));
+/** Health, metrics, status and genesis of the node. */
+public final class NodeRoutes {
+    private final Ledger ledger;
+
+    public NodeRoutes(Ledger ledger) {
+        this.ledger = ledger;
     }
 
-    private HttpAnswer probe(Predicate<Health> good) {
-        Health health = ledger.health();
-        return HttpAnswer.json(good.test(health) ? 200 : 503, report(health));
+    public List<Route> routes() {
+        return List.of(
+                probe(
+                        Route.get("/health/live").id("getLiveness").summary("503 when the node needs a restart"),
+                        health -> !health.needsRestart()),
+                probe(
+                        Route.get("/health/ready").id("getReadiness").summary("503 unless calls can become final"),
+                        Health::isRunning),
+                Route.get("/metrics")
+                        .id("getMetrics")
+                        .summary("The node's figures for Prometheus")
+                        .access(RouteAccess.METRICS)
+                        .on(RouteWorker.BLOCKS)
+                        .answer(AnswerFormat.text(MediaTypes.TEXT), request -> metrics()),
+                Route.get("/v1/status")
+                        .id("getStatus")
+                        .summary("Health, last block, validators, peers and governors")
+                        .access(RouteAccess.ALL)
+                        .on(RouteWorker.BLOCKS)
+                        .answerJson(NodeStatus.class, request -> status()),
+                Route.get("/v1/genesis")
+                        .id("getGenesis")
+                        .summary("The genesis, as bytes and as a genesis file")
+                        .access(RouteAccess.CLIENT)
+                        .on(RouteWorker.BLOCKS)
+                        .answerJson(GenesisDocument.class, request -> genesis()));
+    }
+
+    /** A probe waits for no worker. It reports the health, with the status 503 unless the health is good enough. */
+    private Route probe(Route.RouteBuilder route, Predicate<Health> isGoodEnough) {
+        return route.access(RouteAccess.PUBLIC)
+                .on(RouteWorker.INLINE)
+                .mayAnswer(HttpStatus.SERVICE_UNAVAILABLE, "The node is not well")
+                .answer(AnswerFormat.json(HealthReport.class), request -> {
+                    Health health = ledger.health();
+                    HttpStatus status = isGoodEnough.test(health) ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
+                    return HttpAnswer.json(status, report(health));
+                });
     }
 
     private HealthReport report(Health health) {
         return new HealthReport(health.isRunning(), health.code(), health.describe(), ledger.chainId(), ledger.now());
     }
 
-    private NodeStatus status() {
-        Metrics now = ledger.operations().metrics();
-        List<Validator> validators = ledger.config().validators().validators();
-        List<PeerEntry> peers = ledger.operations().peers().stream()
-                .map(peer -> new PeerEntry(
-                        peer.id(),
-                        validators.stream()
-                                .filter(one -> one.node().equals(peer.id()))
-                                .map(Validator::name)
-                                .findFirst(),
-                        peer.address()))
-                .toList();
-        // The status is wanted most when the store cannot be read.
-        List<AccountName> governors =
-                ledger.governance().status().exceptionally(fault -> Optional.empty()).join().stream()
-                        .flatMap(status -> status.governance().governors().stream())
-                        .map(one -> new AccountName(one.account(), one.name()))
-                        .toList();
-        return new NodeStatus(
-                report(now.health()),
-                now.health() instanceof Health.Running running ? running.suggestions() : List.of(),
-                ledger.nodeId(),
-                now.head(),
-                now.epoch(),
-                now.pending(),
-                now.storeBytes(),
-                now.quorum(),
-                now.validators(),
-                peers,
-                governors,
-                now.quotas().stream().map(NodeRoutes::entry).toList(),
-                now.projection().map(Projection.Lag::blocks));
+    private HttpAnswer metrics() {
+        String text = PrometheusText.of(ledger.operations().metrics().series());
+        return HttpAnswer.ok(PrometheusText.MEDIA_TYPE, Bytes.utf8(text));
     }
 
-    private static QuotaEntry entry(QuotaUse use) {
+    private GenesisDocument genesis() {
+        Genesis genesis = ledger.genesis();
+        return new GenesisDocument(ledger.chainId(), GenesisCodec.encode(genesis), GenesisJson.print(genesis));
+    }
+
+    private NodeStatus status() {
+        Metrics metrics = ledger.operations().metrics();
+        List<String> warnings = metrics.health() instanceof Health.Running running ? running.suggestions() : List.of();
+        return new NodeStatus(
+                report(metrics.health()),
+                warnings,
+                ledger.nodeId(),
+                metrics.head(),
+                metrics.epoch(),
+                metrics.pending(),
+                metrics.storeBytes(),
+                metrics.quorum(),
+                metrics.validators(),
+                peers(),
+                governors(),
+                metrics.quotas().stream().map(NodeRoutes::quotaEntry).toList(),
+                metrics.projection().map(Projection.Lag::blocks));
+    }
+
+    private List<PeerEntry> peers() {
+        return ledger.operations().peers().stream()
+                .map(peer -> new PeerEntry(peer.id(), validatorName(peer.id()), peer.address()))
+                .toList();
+    }
+
+    private Optional<String> validatorName(NodeId node) {
+        return ledger.config().validators().validators().stream()
+                .filter(validator -> validator.node().equals(node))
+                .map(Validator::name)
+                .findFirst();
+    }
+
+    /** Empty when the store cannot be read, since the rest of the status is then wanted most. */
+    private List<AccountName> governors() {
+        return ledger.governance().status().exceptionally(fault -> Optional.empty()).join().stream()
+                .flatMap(status -> status.governance().governors().stream())
+                .map(governor -> new AccountName(governor.account(), governor.name()))
+                .toList();
+    }
+
+    private static QuotaEntry quotaEntry(QuotaUse use) {
         return new QuotaEntry(
                 use.organisation(),
                 use.quota().bytesPerDay(),
                 use.bytesUsed(),
                 use.quota().stateBytes(),
                 use.stateUsed());
-    }
-
-    private HttpAnswer metrics() {
-        StringBuilder out = new StringBuilder();
-        String family = "";
-        for (Metrics.Series one : ledger.operations().metrics().series()) {
-            if (!one.family().equals(family)) {
-                family = one.family();
-                out.append("# HELP " + family + " " + one.help() + ".\n# TYPE " + family + " "
-                        + one.type().name().toLowerCase(Locale.ROOT) + "\n");
-            }
-            StringJoiner labels = new StringJoiner(",", "{", "}").setEmptyValue("");
-            one.labels()
-                    .forEach((name, value) -> labels.add(name + "=\""
-                            + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\""));
-            out.append(family + one.suffix() + labels + " "
-                    + BigDecimal.valueOf(one.value()).stripTrailingZeros().toPlainString() + "\n");
-        }
-        return new HttpAnswer(200, "text/plain; version=0.0.4; charset=utf-8", Bytes.utf8(out.toString()), false);
     }
 }

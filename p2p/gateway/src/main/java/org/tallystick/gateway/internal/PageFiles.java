@@ -12,13 +12,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.model.Bytes;
 
-/** The files of the page, from the jar. Each is read and compressed once. Thread-safe. */
+/** The files of the page and of the application. Each is read and compressed once. No other resource is served. Thread-safe. */
 public final class PageFiles {
     public static final List<String> PATHS = List.of(
             "/",
@@ -75,58 +76,71 @@ public final class PageFiles {
             "/js/page/texts.js",
             "/js/page/values.js");
 
-    private static final Map<String, String> TYPES = Map.of(
+    private static final Map<String, String> MEDIA_TYPES_BY_EXTENSION = Map.of(
             "html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml", "csv", "text/csv");
 
-    private final Map<String, HttpAnswer> loaded = new ConcurrentHashMap<>();
+    /** A weight of 0 refuses a coding (RFC 9110, section 12.4.2). */
+    private static final Pattern GZIP_REFUSED = Pattern.compile("gzip;q=0[.0]*");
 
     private final Map<String, URL> sources = new HashMap<>();
+    private final Map<FileVariant, HttpAnswer> loaded = new ConcurrentHashMap<>();
 
-    PageFiles(Optional<WebApplication> application) {
-        PATHS.stream()
-                .map(PageFiles::fileOf)
-                .forEach(path -> sources.put(path, HttpGateway.class.getResource(path.substring(1))));
-        application.ifPresent(own -> own.files().forEach((name, source) -> {
-            if (source == null || typeOf(name) == null) {
-                throw new IllegalArgumentException(
-                        "the file " + name + " must exist and end in one of " + TYPES.keySet());
-            }
-            sources.put(Route.APP + name, source);
-        }));
+    private record FileVariant(String file, boolean gzip) {}
+
+    /** @throws IllegalArgumentException when a file of the application is missing, or of an unknown type */
+    public PageFiles(Optional<WebApplication> application) {
+        for (String path : PATHS) {
+            String file = fileOf(path);
+            sources.put(file, HttpGateway.class.getResource(file.substring(1)));
+        }
+        application.ifPresent(present -> present.files().forEach(this::addApplicationFile));
+    }
+
+    private void addApplicationFile(String name, URL source) {
+        if (source == null || mediaTypeOf(name).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the file " + name + " must exist and end in one of " + MEDIA_TYPES_BY_EXTENSION.keySet());
+        }
+        sources.put(ApplicationRoute.PREFIX + name, source);
     }
 
     private static String fileOf(String path) {
         return path.endsWith("/") ? path + "index.html" : path;
     }
 
-    private static String typeOf(String name) {
-        return TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+    private static Optional<String> mediaTypeOf(String file) {
+        String extension = file.substring(file.lastIndexOf('.') + 1);
+        return Optional.ofNullable(MEDIA_TYPES_BY_EXTENSION.get(extension));
     }
 
     boolean has(String path) {
         return sources.containsKey(fileOf(path));
     }
 
+    /** The answer to a request for a path that this class {@linkplain #has has}. */
     HttpAnswer serve(GatewayRequest request) {
-        String name = fileOf(request.path);
-        boolean gzip = acceptsGzip(request.headers.get("accept-encoding", ""));
-        return loaded.computeIfAbsent(name + gzip, unused -> load(name, gzip));
+        boolean gzip = acceptsGzip(request.headers().find("accept-encoding").orElse(""));
+        return loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
     }
 
-    /** A weight of 0 refuses a coding (RFC 9110, section 12.4.2). */
-    private static boolean acceptsGzip(String codings) {
-        return Stream.of(codings.toLowerCase(Locale.ROOT).replace(" ", "").split(","))
-                .anyMatch(coding -> coding.startsWith("gzip") && !coding.matches("gzip;q=0[.0]*"));
+    private static boolean acceptsGzip(String acceptEncoding) {
+        String[] codings =
+                acceptEncoding.toLowerCase(Locale.ROOT).replace(" ", "").split(",");
+        return Stream.of(codings)
+                .anyMatch(coding -> coding.startsWith("gzip")
+                        && !GZIP_REFUSED.matcher(coding).matches());
     }
 
-    private HttpAnswer load(String name, boolean gzip) {
+    private HttpAnswer load(FileVariant variant) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (InputStream in = sources.get(name).openStream();
-                OutputStream out = gzip ? new GZIPOutputStream(bytes) : bytes) {
+        try (InputStream in = sources.get(variant.file()).openStream();
+                OutputStream out = variant.gzip() ? new GZIPOutputStream(bytes) : bytes) {
             in.transferTo(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new HttpAnswer(200, typeOf(name) + "; charset=utf-8", Bytes.wrap(bytes.toByteArray()), gzip);
+        String mediaType = mediaTypeOf(variant.file()).orElseThrow() + "; charset=utf-8";
+        Map<String, String> headers = variant.gzip() ? Map.of("content-encoding", "gzip") : Map.of();
+        return new HttpAnswer(HttpStatus.OK, mediaType, Bytes.wrap(bytes.toByteArray()), headers);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.gateway.internal.GatewayPayer.Tier;
 
 /**
  * Items with an amount each, summed by tier, group and client. A branch exists only while it has an item, so the tree is as
@@ -15,15 +16,16 @@ import java.util.Set;
  *
  * @param <T> the items
  */
-final class PayerTree<T> {
+public final class PayerTree<T> {
     private final Branch<T> root = new Branch<>(null, "");
     private final Map<T, Entry<T>> entries = new HashMap<>();
 
+    /** Where an item is, and its amount. */
     private record Entry<T>(Branch<T> client, long amount) {}
 
     /** Children and items are in the order of their arrival. Only the branch of a client has items. */
     private static final class Branch<T> {
-        final Branch<T> parent;
+        final Branch<T> parent; // null for the root
         final String name;
         final Map<String, Branch<T>> children = new LinkedHashMap<>();
         final Set<T> items = new LinkedHashSet<>();
@@ -34,7 +36,19 @@ final class PayerTree<T> {
             this.name = name;
         }
 
-        /** Of equal children the oldest; null if there is none. */
+        boolean isEmpty() {
+            return items.isEmpty() && children.isEmpty();
+        }
+
+        /** Moves the first child to the end of the order, and returns it. */
+        Branch<T> rotate() {
+            Branch<T> first = children.values().iterator().next();
+            children.remove(first.name);
+            children.put(first.name, first);
+            return first;
+        }
+
+        /** The child with the largest total, and of equal ones the oldest; null if there is none. */
         Branch<T> largestChild() {
             Branch<T> largest = null;
             for (Branch<T> child : children.values()) {
@@ -52,6 +66,7 @@ final class PayerTree<T> {
         }
     }
 
+    /** The names of the branches from the root to a client. */
     private static List<String> namesOf(GatewayPayer payer) {
         List<String> names = new ArrayList<>(payer.path());
         names.add(0, payer.tier().name());
@@ -59,7 +74,7 @@ final class PayerTree<T> {
     }
 
     /** Adds an item, or moves it; either way it becomes the newest of its client. */
-    void put(T item, GatewayPayer payer, long amount) {
+    public void put(T item, GatewayPayer payer, long amount) {
         remove(item);
         Branch<T> branch = root;
         root.total += amount;
@@ -73,7 +88,7 @@ final class PayerTree<T> {
     }
 
     /** Does nothing if the item is absent. */
-    void remove(T item) {
+    public void remove(T item) {
         Entry<T> entry = entries.remove(item);
         if (entry == null) {
             return;
@@ -81,7 +96,7 @@ final class PayerTree<T> {
         entry.client().items.remove(item);
         for (Branch<T> branch = entry.client(); branch != null; branch = branch.parent) {
             branch.total -= entry.amount();
-            if (branch.parent != null && branch.items.isEmpty() && branch.children.isEmpty()) {
+            if (branch != root && branch.isEmpty()) {
                 branch.parent.children.remove(branch.name);
             }
         }
@@ -95,22 +110,22 @@ final class PayerTree<T> {
         return root.total;
     }
 
-    long total(GatewayPayer.Tier tier) {
+    long total(Tier tier) {
         Branch<T> branch = root.children.get(tier.name());
         return branch == null ? 0 : branch.total;
     }
 
     /** The total of one of a tier's widest groups. */
-    long total(GatewayPayer.Tier tier, String group) {
+    long total(Tier tier, String group) {
         return branchOf(tier, group).map(branch -> branch.total).orElse(0L);
     }
 
-    private Optional<Branch<T>> branchOf(GatewayPayer.Tier tier, String group) {
+    private Optional<Branch<T>> branchOf(Tier tier, String group) {
         return Optional.ofNullable(root.children.get(tier.name())).map(branch -> branch.children.get(group));
     }
 
     /** The totals of a payer's tier, of its groups, and last its own. */
-    List<Long> totalsOf(GatewayPayer payer) {
+    public List<Long> totalsOf(GatewayPayer payer) {
         List<Long> totals = new ArrayList<>();
         Branch<T> branch = root;
         for (String name : namesOf(payer)) {
@@ -120,13 +135,19 @@ final class PayerTree<T> {
         return totals;
     }
 
+    /** The total of one client, without its neighbours. */
+    long totalOfClient(GatewayPayer payer) {
+        List<Long> totals = totalsOf(payer);
+        return totals.get(totals.size() - 1);
+    }
+
     /** The oldest item of the largest client in the largest group of the largest tier. The tree must not be empty. */
-    T oldestOfLargest() {
+    public T oldestOfLargest() {
         return root.oldestOfLargest();
     }
 
     /** The same within one of a tier's widest groups, which must have an item. */
-    T oldestOfLargest(GatewayPayer.Tier tier, String group) {
+    T oldestOfLargest(Tier tier, String group) {
         return branchOf(tier, group).orElseThrow().oldestOfLargest();
     }
 
@@ -139,7 +160,8 @@ final class PayerTree<T> {
         for (String name : namesOf(payer)) {
             Branch<T> own = branch.children.get(name);
             Branch<T> largest = branch.largestChild();
-            if (largest != null && largest.total > (own == null ? 0 : own.total) + amount) {
+            long ownTotalAfterwards = (own == null ? 0 : own.total) + amount;
+            if (largest != null && largest.total > ownTotalAfterwards) {
                 return Optional.of(largest.oldestOfLargest());
             } else if (own == null) {
                 break;
@@ -153,10 +175,7 @@ final class PayerTree<T> {
     T removeInTurn() {
         Branch<T> branch = root;
         while (branch.items.isEmpty()) {
-            Branch<T> first = branch.children.values().iterator().next();
-            branch.children.remove(first.name);
-            branch.children.put(first.name, first);
-            branch = first;
+            branch = branch.rotate();
         }
         T item = branch.items.iterator().next();
         remove(item);

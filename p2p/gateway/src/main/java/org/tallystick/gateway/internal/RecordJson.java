@@ -16,9 +16,12 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.ValueJson;
 
 /** Writes Java records as JSON objects. Values are written as those of contracts, and an empty optional is left out. */
-final class RecordJson {
-    private static final Set<Class<?>> TEXTS =
+public final class RecordJson {
+    /** Records that are written as a string, not as an object. */
+    private static final Set<Class<?>> WRITTEN_AS_TEXT =
             Set.of(AccountId.class, ContractId.class, NodeId.class, PublicKey.class, TransactionSignature.class);
+
+    /** A cache, since reflection copies the components on each call. */
     private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
         @Override
         protected List<RecordComponent> computeValue(Class<?> type) {
@@ -28,39 +31,49 @@ final class RecordJson {
 
     private RecordJson() {}
 
+    /** The document as JSON in UTF-8. */
     static Bytes bytes(Object document) {
         return Bytes.utf8(text(document));
     }
 
-    static String text(Object document) {
-        return JsonText.compact(plain(document));
+    /** The document as JSON on one line. */
+    public static String text(Object document) {
+        return JsonText.compact(toPlain(document));
     }
 
-    static boolean isObject(Class<?> type) {
-        return Record.class.isAssignableFrom(type) && !TEXTS.contains(type);
+    /** Whether values of a type are written as JSON objects. */
+    public static boolean isObject(Class<?> type) {
+        return Record.class.isAssignableFrom(type) && !WRITTEN_AS_TEXT.contains(type);
     }
 
-    private static Object plain(Object value) {
-        if (value instanceof Optional<?> maybe) {
-            return plain(maybe.orElse(null));
+    /** Converts a value to the maps, lists and scalars that {@link JsonText} takes; null for an absent value. */
+    private static Object toPlain(Object value) {
+        if (value instanceof Optional<?> optional) {
+            return toPlain(optional.orElse(null));
         } else if (value instanceof List<?> items) {
-            return items.stream().map(RecordJson::plain).toList();
-        } else if (value == null || value instanceof Map) {
+            return items.stream().map(RecordJson::toPlain).toList();
+        } else if (value == null || value instanceof Map) { // a map is plain already
             return value;
-        } else if (!isObject(value.getClass())) {
-            return ValueJson.scalar(value);
         }
+        return isObject(value.getClass()) ? membersOf(value) : ValueJson.scalar(value);
+    }
+
+    private static Map<String, Object> membersOf(Object record) {
         Map<String, Object> members = new LinkedHashMap<>();
-        for (RecordComponent component : COMPONENTS.get(value.getClass())) {
-            try {
-                Object member = plain(component.getAccessor().invoke(value));
-                if (member != null) {
-                    members.put(component.getName(), member);
-                }
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(e);
+        for (RecordComponent component : COMPONENTS.get(record.getClass())) {
+            Object member = toPlain(read(record, component));
+            if (member != null) {
+                members.put(component.getName(), member);
             }
         }
         return members;
+    }
+
+    private static Object read(Object record, RecordComponent component) {
+        try {
+            return component.getAccessor().invoke(record);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + component + " of " + record.getClass(), e);
+        }
     }
 }

@@ -7,94 +7,109 @@ import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.time.Duration;
+import java.util.Optional;
 import org.tallystick.model.Bytes;
 
 /**
  * Writes the responses of one connection. A body goes out piece by piece, each when the socket has taken the last, so a client
  * that does not read holds a copy of one piece only. Only on the connection's thread.
- *
- * @param keepAlive how long the client is told that it may leave the connection idle
  */
-record ResponseWriter(Channel channel, Addresses addresses, Duration keepAlive) {
-    private static final int MAX_PIECE = 16 << 10;
-    private static final String POLICY =
+final class ResponseWriter {
+    private static final int MAX_PIECE_BYTES = 16 << 10;
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
+    private final Channel channel;
+    private final CorsPolicy cors;
+    private final Duration keepAlive;
+
+    /** @param keepAlive how long the client is told that it may leave the connection idle */
+    ResponseWriter(Channel channel, CorsPolicy cors, Duration keepAlive) {
+        this.channel = channel;
+        this.cors = cors;
+        this.keepAlive = keepAlive;
+    }
+
+    /** Asks a client that has sent {@code Expect: 100-continue} for its body. */
     void writeContinue() {
         channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
     }
 
+    /** Writes the head of an event stream, and tells proxies not to buffer what follows. */
     void beginStream(HttpRequest head) {
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        addHeaders(head, response, EventFeed.TYPE);
-        boolean chunked = !head.protocolVersion().equals(HttpVersion.HTTP_1_0); // as nginx speaks by default
-        HttpUtil.setTransferEncodingChunked(response, chunked);
+        addCommonHeaders(Optional.of(head), response.headers(), MediaTypes.EVENT_STREAM);
+        boolean knowsChunks = !head.protocolVersion().equals(HttpVersion.HTTP_1_0); // nginx speaks 1.0 by default
+        HttpUtil.setTransferEncodingChunked(response, knowsChunks);
         HttpUtil.setKeepAlive(response, false);
         response.headers().set("x-accel-buffering", "no").set("cache-control", "no-store, no-transform");
         channel.writeAndFlush(response);
     }
 
     /**
-     * Writes a whole answer, or closes the channel.
+     * Writes a whole answer, or closes the channel if that fails.
      *
-     * @param head null if the request had none that could be read
-     * @param written runs when the socket has taken the last byte
+     * @param head empty if the request had none that could be read
+     * @param staysOpen whether the client may send another request
+     * @param onWritten runs when the socket has taken the last byte
      */
-    void write(HttpRequest head, HttpAnswer answer, boolean goesOn, Runnable written) {
-        HttpResponse response =
-                new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()));
+    void write(Optional<HttpRequest> head, HttpAnswer answer, boolean staysOpen, Runnable onWritten) {
+        HttpResponseStatus status = HttpResponseStatus.valueOf(answer.status().code());
+        HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
+        HttpHeaders headers = response.headers();
         HttpUtil.setContentLength(response, answer.body().size());
-        HttpUtil.setKeepAlive(response, goesOn);
-        if (goesOn) { // for HTTP/1.0, and so that a pool drops the connection before this side does
-            response.headers().set("connection", "keep-alive").set("keep-alive", "timeout=" + keepAlive.toSeconds());
+        HttpUtil.setKeepAlive(response, staysOpen);
+        if (staysOpen) { // spelled out for HTTP/1.0
+            headers.set("connection", "keep-alive").set("keep-alive", "timeout=" + keepAlive.toSeconds());
         }
-        if (answer.gzipped()) {
-            response.headers().set("content-encoding", "gzip");
-        } else if (answer.status() == 401) {
-            response.headers().set("www-authenticate", "Bearer");
-        } else if (answer.status() == 429 || answer.status() == 503) {
-            response.headers().set("retry-after", "1");
-        } else if (answer.status() == 405) {
-            response.headers().set("allow", String.join(", ", answer.allowed()));
-        }
-        addHeaders(head, response, answer.type());
+        answer.headers().forEach(headers::set);
+        addHeadersOfStatus(answer.status(), headers);
+        addCommonHeaders(head, headers, answer.mediaType());
         channel.write(response);
-        writeFrom(answer.body(), 0, written);
+        writeBody(answer.body(), 0, onWritten);
     }
 
-    private void writeFrom(Bytes body, int from, Runnable written) {
-        int size = Math.min(MAX_PIECE, body.size() - from);
-        boolean isLast = from + size == body.size();
-        ByteBuf piece = Unpooled.wrappedBuffer(body.view(from, size).toArray());
-        channel.writeAndFlush(isLast ? new DefaultLastHttpContent(piece) : new DefaultHttpContent(piece))
-                .addListener(result -> {
-                    if (!result.isSuccess()) {
-                        channel.close();
-                    } else if (isLast) {
-                        written.run();
-                    } else { // as a task, so that a large answer takes turns with the other connections
-                        channel.eventLoop().execute(() -> writeFrom(body, from + size, written));
-                    }
-                });
+    private void writeBody(Bytes body, int offset, Runnable onWritten) {
+        int size = Math.min(MAX_PIECE_BYTES, body.size() - offset);
+        boolean isLast = offset + size == body.size();
+        ByteBuf piece = Unpooled.wrappedBuffer(body.view(offset, size).toArray());
+        HttpContent content = isLast ? new DefaultLastHttpContent(piece) : new DefaultHttpContent(piece);
+        channel.writeAndFlush(content).addListener(write -> {
+            if (!write.isSuccess()) {
+                channel.close();
+            } else if (isLast) {
+                onWritten.run();
+            } else { // as a task, so that a large answer takes turns with the other connections
+                channel.eventLoop().execute(() -> writeBody(body, offset + size, onWritten));
+            }
+        });
     }
 
-    private void addHeaders(HttpRequest head, HttpResponse response, String type) {
-        response.headers()
-                .set("content-type", type)
-                .set("cache-control", "no-store")
-                .set("x-content-type-options", "nosniff");
-        if (!type.endsWith("json")) {
-            response.headers().set("content-security-policy", POLICY);
+    private static void addHeadersOfStatus(HttpStatus status, HttpHeaders headers) {
+        if (status == HttpStatus.UNAUTHORIZED) {
+            headers.set("www-authenticate", "Bearer");
+        } else if (status == HttpStatus.TOO_MANY_REQUESTS || status == HttpStatus.SERVICE_UNAVAILABLE) {
+            headers.set("retry-after", RETRY_AFTER.toSeconds());
         }
-        if (head != null) {
-            addresses.complete(head, response);
+    }
+
+    private void addCommonHeaders(Optional<HttpRequest> head, HttpHeaders headers, String mediaType) {
+        headers.set("content-type", mediaType);
+        headers.set("cache-control", "no-store");
+        headers.set("x-content-type-options", "nosniff");
+        if (!mediaType.endsWith("json")) {
+            headers.set("content-security-policy", CONTENT_SECURITY_POLICY);
         }
+        head.ifPresent(request -> cors.addHeaders(request, headers));
     }
 }

@@ -1,101 +1,163 @@
 package org.tallystick.gateway.internal;
 
+import java.util.EnumMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.internal.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.RouteDescription.ContractMember;
+import org.tallystick.model.Bytes;
 
 /**
- * One operation of the gateway. Dispatch, access and the OpenAPI document all follow from it.
+ * One operation of the gateway. Dispatch, access and the OpenAPI document all follow from it. Declare one like this:
+ *
+ * <pre>{@code
+ * Route.get("/v1/blocks/{block}")
+ *         .id("getBlock")
+ *         .query("index", "limit")
+ *         .access(RouteAccess.ALL)
+ *         .on(RouteWorker.BLOCKS)
+ *         .answerJson(BlockDocument.class, this::block)
+ * }</pre>
  *
  * @param id its name in generated clients
  * @param method GET or POST
- * @param path in parts, with parameters in braces
- * @param query the names of its optional parameters
- * @param scope what a reader's role must cover, with parameters in braces; or {@link #PUBLIC}
- * @param worker where the handler runs
- * @param answer a record of {@link Documents}, or a media type
- * @param summary for people
- * @param handler does the work
+ * @param query the names of its optional parameters; a request with others is rejected
+ * @param maxUrgentBytes if present, a body up to this size reaches the handler even without budget. The handler must then
+ *     refuse it unless it is urgent
  */
-record Route(
+public record Route(
         String id,
         String method,
-        List<String> path,
+        PathTemplate path,
         List<String> query,
-        String scope,
-        Worker worker,
-        Object answer,
-        String summary,
-        Handler handler) {
-    static final String PUBLIC = "public";
-    static final String ALL = "";
-    static final String CLIENT = "client";
-    static final String APP = "/app/";
-    static final String BYTES = "application/octet-stream";
-    static final String CONTRACT = "contracts/{contract}/{name}";
+        RouteAccess access,
+        RouteWorker worker,
+        OptionalInt maxUrgentBytes,
+        RouteDescription description,
+        RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
 
-    /** Each has a thread, so that a slow database or contract delays only its own kind of request. */
-    enum Worker {
-        /** The handler does not block. */
-        NONE,
-        /** For a handler that does not block, when it has a large body to parse. */
-        BODIES,
-        BLOCKS,
-        QUERIES,
-        LISTS,
-        ATTACHMENTS
+    /**
+     * Does the work of a route, on the route's worker.
+     *
+     * @param <T> its result
+     */
+    public interface RouteHandler<T> {
+        /** Whatever it throws becomes a problem, as {@link HttpProblem#of} says. */
+        T handle(AuthorizedRequest request) throws Exception;
     }
 
-    interface Handler {
-        /** Returns a document, an {@link HttpAnswer}, an {@link EventFeed.Wanted}, or a future of one. */
-        Object handle(GatewayRequest request) throws Exception;
+    public static RouteBuilder get(String path) {
+        return new RouteBuilder("GET", path);
     }
 
-    /** From a line such as {@code getBlock GET /v1/blocks/{block} from limit}. */
-    static Route of(String line, String scope, Worker worker, Object answer, String summary, Handler handler) {
-        List<String> words = List.of(line.split(" "));
-        return new Route(
-                words.get(0),
-                words.get(1),
-                List.of(words.get(2).split("/")),
-                words.subList(3, words.size()),
-                scope,
-                worker,
-                answer,
-                summary,
-                handler);
+    public static RouteBuilder post(String path) {
+        return new RouteBuilder("POST", path);
     }
 
-    boolean matches(String[] parts) {
-        return parts.length == path.size()
-                && IntStream.range(0, parts.length)
-                        .allMatch(
-                                i -> path.get(i).startsWith("{") || path.get(i).equals(parts[i]));
+    public boolean isPublic() {
+        return access == RouteAccess.PUBLIC;
     }
 
-    /** Gives a request its parameters and its scope. */
-    void bind(GatewayRequest request, String[] parts) {
-        boolean probe = scope.equals(PUBLIC); // monitors add parameters to get past caches
-        if (!probe && !query.containsAll(request.parameters.keySet())) {
-            throw new IllegalArgumentException("the parameters of " + id + " are " + query);
+    /** Collects the parts of a route. Id, access and worker are required; a method {@code answer…} completes the route. */
+    public static final class RouteBuilder {
+        private final String method;
+        private final PathTemplate path;
+        private final Map<HttpStatus, String> otherAnswers = new EnumMap<>(HttpStatus.class);
+        private String id;
+        private RouteAccess access;
+        private RouteWorker worker;
+        private List<String> query = List.of();
+        private OptionalInt maxUrgentBytes = OptionalInt.empty();
+        private String summary = "";
+        private Optional<Class<?>> requestBody = Optional.empty();
+        private Optional<ContractMember> expansion = Optional.empty();
+
+        private RouteBuilder(String method, String path) {
+            this.method = method;
+            this.path = new PathTemplate(path);
         }
-        for (int i = 0; i < parts.length; i++) {
-            if (path.get(i).startsWith("{")) {
-                request.parameters.put(path.get(i).substring(1, path.get(i).length() - 1), List.of(parts[i]));
-            }
-        }
-        request.scope = !scope.equals(CONTRACT)
-                ? scope
-                : "contracts"
-                        + request.find("contract")
-                                .map(contract -> part(contract)
-                                        + request.find("name").map(Route::part).orElse(""))
-                                .orElse("");
-    }
 
-    private static String part(String name) {
-        if (!name.matches("[A-Za-z0-9.-]{1,64}")) {
-            throw new IllegalArgumentException("a name has 1 to 64 letters, digits, points and hyphens");
+        public RouteBuilder id(String id) {
+            this.id = id;
+            return this;
         }
-        return "/" + name;
+
+        public RouteBuilder summary(String summary) {
+            this.summary = summary;
+            return this;
+        }
+
+        public RouteBuilder query(String... names) {
+            this.query = List.of(names);
+            return this;
+        }
+
+        public RouteBuilder access(RouteAccess access) {
+            this.access = access;
+            return this;
+        }
+
+        public RouteBuilder on(RouteWorker worker) {
+            this.worker = worker;
+            return this;
+        }
+
+        /** Sets {@link Route#maxUrgentBytes}. */
+        public RouteBuilder mayBeUrgentUpTo(int bytes) {
+            this.maxUrgentBytes = OptionalInt.of(bytes);
+            return this;
+        }
+
+        /** Sets {@link RouteDescription#requestBody}. */
+        RouteBuilder accepts(Class<?> document) {
+            this.requestBody = Optional.of(document);
+            return this;
+        }
+
+        /** Adds to {@link RouteDescription#otherAnswers}. */
+        RouteBuilder mayAnswer(HttpStatus status, String meaning) {
+            otherAnswers.put(status, meaning);
+            return this;
+        }
+
+        /** Sets {@link RouteDescription#expansion}. */
+        RouteBuilder describedForEach(ContractMember member) {
+            this.expansion = Optional.of(member);
+            return this;
+        }
+
+        /** The handler returns a document, which is sent with the status 200. */
+        public <T> Route answerJson(Class<T> document, RouteHandler<T> handler) {
+            return answer(
+                    AnswerFormat.json(document), request -> HttpAnswer.json(HttpStatus.OK, handler.handle(request)));
+        }
+
+        /** The handler returns bytes, which are sent with the status 200. */
+        Route answerBytes(RouteHandler<Bytes> handler) {
+            return answer(AnswerFormat.BINARY, request -> HttpAnswer.ok(MediaTypes.BINARY, handler.handle(request)));
+        }
+
+        /** The handler chooses the status and the media type. */
+        Route answer(AnswerFormat format, RouteHandler<HttpAnswer> handler) {
+            return answerLater(format, request -> CompletableFuture.completedFuture(handler.handle(request)));
+        }
+
+        /** The handler returns before it has the reply, which frees its worker. */
+        public Route answerLater(AnswerFormat format, RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
+            return new Route(
+                    Objects.requireNonNull(id, "id"),
+                    method,
+                    path,
+                    query,
+                    Objects.requireNonNull(access, "access"),
+                    Objects.requireNonNull(worker, "worker"),
+                    maxUrgentBytes,
+                    new RouteDescription(summary, requestBody, format, new EnumMap<>(otherAnswers), expansion),
+                    handler);
+        }
     }
 }

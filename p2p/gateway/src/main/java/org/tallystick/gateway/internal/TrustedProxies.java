@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,11 @@ import java.util.regex.Pattern;
 public record TrustedProxies(List<AddressRange> ranges) {
     static final String HEADER = "x-forwarded-for";
 
-    private static final Pattern WITH_PORT = Pattern.compile("\\[([^]]+)](?::[0-9]{1,5})?|([0-9.]+):[0-9]{1,5}");
+    /** An IPv6 address in brackets, with or without a port; or an IPv4 address with a port. */
+    private static final Pattern WITH_PORT =
+            Pattern.compile("\\[(?<ipv6>[^]]+)](?::[0-9]{1,5})?|(?<ipv4>[0-9.]+):[0-9]{1,5}");
+
+    private static final Pattern RANGE = Pattern.compile("(?<address>[^/]*)(?:/(?<bits>[0-9]{1,3}))?");
 
     public TrustedProxies {
         ranges = List.copyOf(ranges);
@@ -29,19 +34,19 @@ public record TrustedProxies(List<AddressRange> ranges) {
     public record AddressRange(InetAddress first, int bits) {
         /** From {@code ADDRESS} or {@code ADDRESS/BITS}. It never looks up a name. */
         public static AddressRange parse(String text) {
-            String[] parts = text.split("/", -1);
-            InetAddress first = parseAddress(parts[0]).orElse(null);
-            if (first == null || parts.length > 2 || (parts.length == 2 && !parts[1].matches("[0-9]{1,3}"))) {
+            Matcher parts = RANGE.matcher(text);
+            Optional<InetAddress> first = parts.matches() ? parseAddress(parts.group("address")) : Optional.empty();
+            if (first.isEmpty()) {
                 throw new IllegalArgumentException(
                         "a proxy is an IP address such as 127.0.0.1, or a range such as 10.1.0.0/16, not " + text);
             }
-            int allBits = Byte.SIZE * first.getAddress().length;
-            int bits = parts.length == 2 ? Integer.parseInt(parts[1]) : allBits;
+            int allBits = Byte.SIZE * first.get().getAddress().length;
+            int bits = parts.group("bits") == null ? allBits : Integer.parseInt(parts.group("bits"));
             if (bits < 1 || bits > allBits) {
                 throw new IllegalArgumentException("the range " + text + " needs a prefix of 1 to " + allBits
                         + " bits; if every address were trusted, every client could choose its own");
             }
-            return new AddressRange(first, bits);
+            return new AddressRange(first.get(), bits);
         }
 
         boolean contains(InetAddress address) {
@@ -55,7 +60,7 @@ public record TrustedProxies(List<AddressRange> ranges) {
         }
     }
 
-    boolean trusts(InetAddress address) {
+    private boolean trusts(InetAddress address) {
         return ranges.stream().anyMatch(range -> range.contains(address));
     }
 
@@ -83,7 +88,7 @@ public record TrustedProxies(List<AddressRange> ranges) {
         Matcher withPort = WITH_PORT.matcher(entry);
         String address = entry;
         if (withPort.matches()) {
-            address = withPort.group(1) != null ? withPort.group(1) : withPort.group(2);
+            address = Objects.requireNonNullElse(withPort.group("ipv6"), withPort.group("ipv4"));
         }
         return parseAddress(address);
     }

@@ -19,7 +19,9 @@ class GatewayPlacesTest {
     private final GatewayPlaces places = new GatewayPlaces(new GatewayLimits(20, 1, Duration.ofSeconds(1)), () -> now);
 
     private GatewayPlaces.Lease open(Channel channel, GatewayPayer address) {
-        return places.open(channel, address, channel::close);
+        GatewayPlaces.Lease lease = places.open(address, channel::close);
+        channel.closeFuture().addListener(closed -> lease.end());
+        return lease;
     }
 
     @Test
