@@ -28,7 +28,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.gateway.internal.PageFiles;
+import org.tallystick.gateway.internal.routes.PageFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;

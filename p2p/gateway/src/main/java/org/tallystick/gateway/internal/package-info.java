@@ -1,2 +1,16 @@
-/** The implementation of the gateway. It is no part of the public API and changes without notice. */
+/**
+ * The implementation of the gateway. It is no part of the public API and changes without notice.
+ *
+ * <p>Each of its packages may import only those that follow it here. {@code GatewayServer} puts the parts together.
+ *
+ * <ol>
+ *   <li>{@code http} owns the socket and the connections, and takes a request from its first byte to its answer.
+ *   <li>{@code openapi} describes the routes.
+ *   <li>{@code routes} has the operations and their handlers.
+ *   <li>{@code access} decides who may read what, and who pays.
+ *   <li>{@code request} has a request in its stages.
+ *   <li>{@code shares} divides connections, memory, threads and working time among the payers.
+ *   <li>{@code reply} has what the gateway sends.
+ * </ol>
+ */
 package org.tallystick.gateway.internal;

@@ -1,4 +1,0 @@
-package org.tallystick.gateway.internal;
-
-/** What a request is answered with: a whole response, or a stream of events that stays open. */
-public sealed interface GatewayReply permits HttpAnswer, EventStream {}

@@ -1,0 +1,77 @@
+package org.tallystick.gateway.internal.access;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.tallystick.gateway.internal.request.RequestParameters;
+
+/**
+ * A part of what a gateway shows. Scopes form a tree: {@code contracts} covers {@code contracts/token}, and the empty scope
+ * covers all. The operator opens scopes to everyone, and the role of a reader is granted for one.
+ *
+ * @param path names with slashes between them
+ */
+public record AccessScope(String path) {
+    public static final AccessScope ALL = new AccessScope("");
+    public static final AccessScope METRICS = new AccessScope("metrics");
+    /** What a client needs in order to submit transactions. */
+    public static final AccessScope CLIENT = new AccessScope("client");
+    /** Attachments, and the receipts of erasures. */
+    public static final AccessScope PERSONAL = new AccessScope("personal");
+    /** The queries, tables and events of all contracts. */
+    public static final AccessScope CONTRACTS = new AccessScope("contracts");
+
+    private static final Pattern KNOWN_PATHS = Pattern.compile("|metrics|client|personal|contracts(/[^/]+){0,2}");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]{1,64}");
+
+    /** The longest scope that the contract {@code access} takes. */
+    private static final int MAX_LENGTH_IN_GRANT = 64;
+
+    /**
+     * Reads a scope that an operator has written.
+     *
+     * @throws IllegalArgumentException when no route can have it
+     */
+    public static AccessScope parse(String path) {
+        if (!KNOWN_PATHS.matcher(path).matches()) {
+            throw new IllegalArgumentException(
+                    "a scope is empty, metrics, client, personal, or contracts[/CONTRACT[/NAME]], not " + path);
+        }
+        return new AccessScope(path);
+    }
+
+    /**
+     * The narrowest scope that covers a request with the parameters {@code contract} and {@code name}. A name without a
+     * contract narrows nothing, since every contract can have that name.
+     *
+     * @throws IllegalArgumentException when one of them is no name
+     */
+    public static AccessScope ofContract(RequestParameters parameters) {
+        Optional<String> contract = parameters.find("contract");
+        if (contract.isEmpty()) {
+            return CONTRACTS;
+        }
+        AccessScope wholeContract = CONTRACTS.child(contract.get());
+        return parameters.find("name").map(wholeContract::child).orElse(wholeContract);
+    }
+
+    private AccessScope child(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("a name has 1 to 64 letters, digits, points and hyphens");
+        }
+        return new AccessScope(path + "/" + name);
+    }
+
+    /** Whether the other scope is this one or lies below it. */
+    boolean covers(AccessScope other) {
+        return equals(ALL) || equals(other) || other.path.startsWith(path + "/");
+    }
+
+    /** This scope, or its nearest ancestor that is short enough for a grant. The same grants cover both. */
+    AccessScope grantable() {
+        if (path.length() <= MAX_LENGTH_IN_GRANT) {
+            return this;
+        }
+        AccessScope parent = new AccessScope(path.substring(0, path.lastIndexOf('/')));
+        return parent.grantable();
+    }
+}

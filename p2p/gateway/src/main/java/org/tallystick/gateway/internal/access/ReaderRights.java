@@ -1,0 +1,99 @@
+package org.tallystick.gateway.internal.access;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.QueryResult;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+
+/** Asks the ledger whether an account may read a scope, and in which tier and group it pays. Thread-safe; waits for the node. */
+final class ReaderRights {
+    /** A group that no organisation can be named after. */
+    private static final String GUESTS_OF_GOVERNORS = "/";
+
+    private final Ledger ledger;
+    private final Set<AccountId> namedReaders;
+
+    /** @param namedReaders the accounts that the operator lets read everything */
+    ReaderRights(Ledger ledger, Set<AccountId> namedReaders) {
+        this.ledger = ledger;
+        this.namedReaders = Set.copyOf(namedReaders);
+    }
+
+    AccessDecision decide(AccountId account, AccessScope scope) {
+        if (isGovernor(account)) {
+            return new AccessDecision(account, true, Optional.of(GatewayPayer.alone(Tier.RESERVED, account)));
+        }
+        CompletableFuture<Optional<String>> organisation =
+                organisationOf(account); // first, to wait for two answers at once
+        boolean mayRead = namedReaders.contains(account) || hasRole(account, HttpGateway.ROLE, scope);
+        return new AccessDecision(account, mayRead, payerOf(account, organisation.join(), mayRead, scope));
+    }
+
+    private Optional<GatewayPayer> payerOf(
+            AccountId account, Optional<String> organisation, boolean mayRead, AccessScope scope) {
+        if (organisation.isPresent() && isStopperOf(organisation.get(), account)) {
+            return Optional.of(GatewayPayer.of(Tier.RESERVED, organisation.get(), account));
+        } else if (namedReaders.contains(account) || (mayRead && !hasOrganisations())) {
+            return Optional.of(GatewayPayer.alone(Tier.MEMBER, account));
+        } else if (organisation.isPresent()) {
+            return Optional.of(GatewayPayer.of(Tier.MEMBER, organisation.get(), account));
+        } else if (mayRead) {
+            return Optional.of(GatewayPayer.of(Tier.MEMBER, groupOfGuest(account, scope), account));
+        }
+        return Optional.empty();
+    }
+
+    /** The organisation that let a guest read. It can make any number of guests, so they use its share. */
+    private String groupOfGuest(AccountId guest, AccessScope scope) {
+        AccessContract.RequireRole role = roleQuery(guest, HttpGateway.ROLE, scope);
+        Optional<AccountId> sponsor =
+                ledger.query(new AccessContract.SponsorOf(role)).join();
+        return sponsor.flatMap(account -> organisationOf(account).join()).orElse(GUESTS_OF_GOVERNORS);
+    }
+
+    private boolean hasOrganisations() {
+        return ledger.genesis().lists(MembersContract.ID);
+    }
+
+    private CompletableFuture<Optional<String>> organisationOf(AccountId account) {
+        return hasOrganisations()
+                ? ledger.query(new MembersContract.OrganisationOf(account))
+                : CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    private boolean isGovernor(AccountId account) {
+        return ledger.config()
+                .governance()
+                .flatMap(governance -> governance.find(account))
+                .isPresent();
+    }
+
+    /** The scope of a stopper's role is the name of its organisation. */
+    private boolean isStopperOf(String organisation, AccountId account) {
+        return hasRole(account, AccessContract.STOPPER, new AccessScope(organisation));
+    }
+
+    /** The query for a role reverts when the account lacks it. A ledger without the contract {@code access} has no roles. */
+    private boolean hasRole(AccountId account, String role, AccessScope scope) {
+        Optional<ContractCodec> access = ledger.state().codec(AccessContract.ID);
+        if (access.isEmpty()) {
+            return false;
+        }
+        Bytes query = access.get().encode(roleQuery(account, role, scope));
+        return ledger.state().query(AccessContract.ID, query).join() instanceof QueryResult.Answer;
+    }
+
+    private AccessContract.RequireRole roleQuery(AccountId account, String role, AccessScope scope) {
+        return new AccessContract.RequireRole(account, role, scope.grantable().path(), Amount.ZERO, ledger.now());
+    }
+}

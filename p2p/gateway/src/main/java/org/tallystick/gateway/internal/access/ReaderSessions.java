@@ -1,0 +1,77 @@
+package org.tallystick.gateway.internal.access;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.gateway.internal.shares.PayerTree;
+
+/**
+ * The statements whose signatures have been verified, with the decisions made for them. A decision holds for a second, so that
+ * is how long a revoked role or key lasts. When there are too many sessions, the payer that has most loses its oldest.
+ * Thread-safe.
+ */
+final class ReaderSessions {
+    static final int MAX_SESSIONS = 2_000;
+    static final int MAX_SCOPES_PER_SESSION = 16;
+    private static final Duration DECISION_LIFETIME = Duration.ofSeconds(1);
+
+    // Guarded by this. Both have the same keys.
+    private final Map<String, Session> sessions = new HashMap<>();
+    private final PayerTree<String> keysByPayer = new PayerTree<>();
+
+    /** A decision, and the time at which the ledger was asked for it. */
+    record DatedDecision(AccessDecision decision, long atNanos) {}
+
+    /**
+     * A statement whose signatures are good. Immutable.
+     *
+     * @param payer as of the last decision
+     */
+    record Session(ReaderStatement statement, GatewayPayer payer, Map<AccessScope, DatedDecision> decisions) {
+        /** The decision for a scope, unless there is none or it is too old. */
+        Optional<AccessDecision> freshDecision(AccessScope scope, long nowNanos) {
+            return Optional.ofNullable(decisions.get(scope))
+                    .filter(dated -> nowNanos - dated.atNanos() <= DECISION_LIFETIME.toNanos())
+                    .map(DatedDecision::decision);
+        }
+
+        /** This session with one more decision. A session that is full drops its earlier ones. */
+        Session with(AccessScope scope, DatedDecision dated, GatewayPayer newPayer) {
+            Map<AccessScope, DatedDecision> kept = new HashMap<>();
+            if (decisions.size() < MAX_SCOPES_PER_SESSION) {
+                kept.putAll(decisions);
+            }
+            kept.put(scope, dated);
+            return new Session(statement, newPayer, kept);
+        }
+    }
+
+    /** The key of a session. A statement is verified for certain addresses of the gateway, so they are part of the key. */
+    static String keyOf(String authorizationHeader, List<URI> gatewayAddresses) {
+        String addresses = gatewayAddresses.stream().map(URI::toString).collect(Collectors.joining(" "));
+        return addresses + "\n" + authorizationHeader;
+    }
+
+    synchronized Optional<Session> find(String key) {
+        return Optional.ofNullable(sessions.get(key));
+    }
+
+    synchronized void put(String key, Session session) {
+        sessions.put(key, session);
+        keysByPayer.put(key, session.payer(), 1);
+        if (sessions.size() > MAX_SESSIONS) {
+            remove(keysByPayer.oldestOfLargest());
+        }
+    }
+
+    synchronized void remove(String key) {
+        sessions.remove(key);
+        keysByPayer.remove(key);
+    }
+}

@@ -1,0 +1,54 @@
+package org.tallystick.gateway.internal.access;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.crypto.SigningDomain;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+
+/** The two forms of a {@link ReaderStatement}: the bytes that are signed, and the header in which it travels. */
+public final class StatementCodec {
+    /** The scheme, the account, the end in Unix milliseconds, and 1 to 16 pairs of a key and its signature. */
+    private static final Pattern HEADER =
+            Pattern.compile("(?i:Bearer) [0-9a-f]{64}\\.[0-9]{1,15}(\\.[0-9a-f]{64}\\.[0-9a-f]{128}){1,16}");
+
+    private static final int USUAL_MESSAGE_BYTES = 128;
+
+    private StatementCodec() {}
+
+    /** Reads the value of a header {@code Authorization}; empty if it has another form. Checks no signature. */
+    static Optional<ReaderStatement> parse(String header) {
+        if (!HEADER.matcher(header).matches()) {
+            return Optional.empty();
+        }
+        String token = header.substring(header.indexOf(' ') + 1);
+        Iterator<String> parts = List.of(token.split("\\.")).iterator();
+        AccountId account = AccountId.fromHex(parts.next());
+        Instant until = Instant.ofEpochMilli(Long.parseLong(parts.next()));
+        List<TransactionSignature> signatures = new ArrayList<>();
+        while (parts.hasNext()) {
+            PublicKey key = PublicKey.parse("ed25519:" + parts.next());
+            signatures.add(new TransactionSignature(key, Bytes.fromHex(parts.next())));
+        }
+        return Optional.of(new ReaderStatement(account, until, signatures));
+    }
+
+    /** The bytes that an account signs in order to read one ledger at one origin until a time. */
+    public static byte[] message(Hash chainId, String origin, AccountId account, Instant until) {
+        byte[] content = new CanonicalWriter(USUAL_MESSAGE_BYTES)
+                .text(origin)
+                .hash(account.hash())
+                .u64(until.toEpochMilli())
+                .toArray();
+        return SigningDomain.READER.message(chainId, content);
+    }
+}

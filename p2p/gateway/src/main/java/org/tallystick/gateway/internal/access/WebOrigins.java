@@ -1,0 +1,48 @@
+package org.tallystick.gateway.internal.access;
+
+import java.net.URI;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Brings the addresses of gateways and sites into one form, so that they can be compared and signed. */
+public final class WebOrigins {
+    /** Scheme and authority, then the path prefix as group 1. No part of the prefix begins with a point. */
+    private static final Pattern ADDRESS = Pattern.compile("https?://[^/?#@]+((?:/[\\w~-][\\w.~-]*)*)/?");
+
+    private static final Pattern GATEWAY_PATHS = Pattern.compile("/(v1|app|health|metrics)(/.*)?");
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    private WebOrigins() {}
+
+    /**
+     * The origin of an address, followed by its path prefix and a slash if it has a prefix.
+     *
+     * @throws IllegalArgumentException when it has a user, a query or a fragment, or a prefix that is a path of the gateway
+     */
+    public static URI normalize(URI address) {
+        Matcher parts = ADDRESS.matcher(address.toString());
+        if (address.getHost() == null || !parts.matches()) {
+            throw new IllegalArgumentException("an address is https://HOST[:PORT][/PREFIX], not " + address);
+        }
+        String prefix = parts.group(1);
+        if (GATEWAY_PATHS.matcher(prefix).matches()) {
+            throw new IllegalArgumentException(
+                    "the gateway uses the path " + prefix + " itself; choose another prefix");
+        }
+        return URI.create(origin(address) + (prefix.isEmpty() ? "" : prefix + "/"));
+    }
+
+    /** Scheme, host and port in the form that browsers send (RFC 6454). */
+    public static String origin(URI address) {
+        String withoutPort = address.getScheme() + "://" + address.getHost().toLowerCase(Locale.ROOT);
+        boolean hasDefaultPort = address.getPort() < 0 || address.getPort() == defaultPort(address);
+        return hasDefaultPort ? withoutPort : withoutPort + ":" + address.getPort();
+    }
+
+    /** The port that the scheme of an address implies. */
+    public static int defaultPort(URI address) {
+        return address.getScheme().equals("https") ? HTTPS_PORT : HTTP_PORT;
+    }
+}

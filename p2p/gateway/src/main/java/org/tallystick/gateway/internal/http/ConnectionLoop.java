@@ -1,0 +1,130 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * One I/O thread of a gateway, and the connections that it has accepted. It never waits for the node.
+ *
+ * <p>All loops of a gateway accept from the same socket. A loop accepts a few connections between two reads of its open ones,
+ * so a busy loop leaves new connections to the others, and none takes more than it can read.
+ */
+final class ConnectionLoop {
+    /** The kernel holds this much, or twice as much, for each client that does not read. */
+    private static final int SOCKET_BUFFER_BYTES = 64 << 10;
+
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** An open connection. The loop calls it on the loop's thread. */
+    interface LoopConnection {
+        /** Checks the deadlines; called about ten times a second. */
+        void tick();
+
+        /** Closes the connection at once. */
+        void abort();
+    }
+
+    private final EventLoop loop;
+    /** Used only on the loop's thread. */
+    private final Set<LoopConnection> connections = new LinkedHashSet<>();
+
+    private volatile Optional<Thread> thread = Optional.empty();
+    private volatile Optional<Channel> acceptor = Optional.empty();
+
+    ConnectionLoop(String threadName) {
+        this.loop = newLoop(body -> {
+            Thread created = new FastThreadLocalThread(body, threadName);
+            created.setDaemon(true);
+            thread = Optional.of(created);
+            return created;
+        });
+    }
+
+    /** The host may have Netty 4.2 or 4.1 on its class path. */
+    @SuppressWarnings("deprecation") // Netty 4.1 has only NioEventLoopGroup
+    private static EventLoop newLoop(ThreadFactory threads) {
+        try {
+            return new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
+        } catch (NoClassDefFoundError e) {
+            EventLoopGroup group = new NioEventLoopGroup(1, threads);
+            return group.next();
+        }
+    }
+
+    /**
+     * Starts the thread, and returns when it accepts connections.
+     *
+     * @param socket is bound already
+     * @param setUp makes the pipeline of an accepted channel
+     */
+    void start(ServerSocketChannel socket, Function<Channel, LoopConnection> setUp) {
+        ChannelFactory<ServerChannel> onSharedSocket = () -> new NioServerSocketChannel(socket);
+        ServerBootstrap bootstrap = new ServerBootstrap()
+                .group(loop)
+                .channelFactory(onSharedSocket)
+                .childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
+                .childOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        keepUntilClosed(setUp.apply(channel), channel);
+                    }
+                });
+        acceptor = Optional.of(bootstrap.register().syncUninterruptibly().channel());
+        long tickMillis = TICK_INTERVAL.toMillis();
+        loop.scheduleWithFixedDelay(
+                () -> forEachConnection(LoopConnection::tick), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private void keepUntilClosed(LoopConnection connection, Channel channel) {
+        connections.add(connection);
+        channel.closeFuture().addListener(closed -> connections.remove(connection));
+    }
+
+    /** Works on a copy, since the action may close connections. */
+    private void forEachConnection(Consumer<LoopConnection> action) {
+        List.copyOf(connections).forEach(action);
+    }
+
+    /** Whether the thread has ended. Netty ends it for an {@code Error}, such as a lack of memory. */
+    boolean hasStopped() {
+        return loop.isShuttingDown();
+    }
+
+    /** Closes the socket and this loop's connections. Returns the thread, which is about to end; empty if it never began. */
+    Optional<Thread> close() {
+        long timeoutMillis = CLOSE_TIMEOUT.toMillis();
+        if (!hasStopped()) { // Netty 4.2 can end a loop without closing its channels
+            loop.submit(this::closeChannels).awaitUninterruptibly(timeoutMillis);
+        }
+        loop.shutdownGracefully(/* quietPeriod= */ 0, timeoutMillis, TimeUnit.MILLISECONDS);
+        return thread;
+    }
+
+    private void closeChannels() {
+        acceptor.ifPresent(Channel::close);
+        forEachConnection(LoopConnection::abort);
+    }
+}

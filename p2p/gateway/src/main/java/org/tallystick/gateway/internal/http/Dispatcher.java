@@ -1,0 +1,187 @@
+package org.tallystick.gateway.internal.http;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.reply.ChainPosition;
+import org.tallystick.gateway.internal.reply.GatewayReply;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.routes.Route;
+import org.tallystick.gateway.internal.routes.RouteAccess;
+import org.tallystick.gateway.internal.routes.RouteTable;
+import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
+import org.tallystick.gateway.internal.routes.RouteWorker;
+import org.tallystick.gateway.internal.shares.FairWorker;
+import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GroupWorkers;
+import org.tallystick.gateway.internal.shares.JobQueue;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * Takes a request to its reply, in two steps. {@link #admit} decides on the head alone: route, access and budget. {@link #work}
+ * runs the handler once the body has arrived. Both put their outcome into {@link RequestProgress#reply}. Thread-safe, and never
+ * blocks its caller.
+ */
+final class Dispatcher {
+    /** The header with which a client refuses answers from before a block that it has seen. */
+    private static final String MIN_HEIGHT_HEADER = "ledger-min-height";
+
+    private final RouteTable routes;
+    private final Readers readers;
+    private final WorkBudgets budgets;
+    private final RequestCharges charges;
+    private final LongSupplier headHeight;
+    private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
+
+    /** A request that may have its body, and then its work. */
+    record AdmittedRequest(RouteMatch match, AuthorizedRequest request) {
+        Route route() {
+            return match.route();
+        }
+
+        RequestProgress progress() {
+            return request.progress();
+        }
+    }
+
+    /** @param headHeight the height of the node's last block */
+    Dispatcher(RouteTable routes, Readers readers, WorkBudgets budgets, LongSupplier headHeight, NodeRuntime runtime) {
+        this.routes = routes;
+        this.readers = readers;
+        this.budgets = budgets;
+        this.charges = new RequestCharges(budgets);
+        this.headHeight = headHeight;
+        workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
+        workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
+        workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
+        workers.put(RouteWorker.LISTS, new FairWorker("lists", runtime, budgets));
+        workers.put(RouteWorker.ATTACHMENTS, new GroupWorkers("attachments", runtime, budgets));
+    }
+
+    /**
+     * Decides whether a request may go on. A refusal fails the result, and becomes the request's reply. However the request
+     * ends, its payer is charged for it.
+     */
+    CompletableFuture<AdmittedRequest> admit(GatewayRequest head, RequestProgress progress) {
+        progress.reply().whenComplete((reply, fault) -> charges.chargeRequest(progress, Optional.ofNullable(reply)));
+        return CompletableFuture.completedFuture(head)
+                .thenApply(routes::match)
+                .thenCompose(match -> authorize(match, progress))
+                .thenApply(admitted -> {
+                    requireBudget(admitted);
+                    return admitted;
+                })
+                .whenComplete((admitted, fault) -> {
+                    if (fault != null) {
+                        progress.reply().completeExceptionally(fault);
+                    }
+                });
+    }
+
+    /** Completes if the client of an open stream may still read it, and otherwise fails with an {@link HttpProblem}. */
+    CompletableFuture<?> authorizeAgain(AdmittedRequest admitted) {
+        return authorize(admitted.match(), admitted.progress());
+    }
+
+    private CompletableFuture<AdmittedRequest> authorize(RouteMatch match, RequestProgress progress) {
+        CompletableFuture<AuthorizedRequest> authorized = match.scope()
+                .map(scope -> readers.authorize(match.head(), progress, scope))
+                .orElseGet(
+                        () -> CompletableFuture.completedFuture(AuthorizedRequest.anonymous(match.head(), progress)));
+        return authorized.thenApply(request -> {
+            if (match.route().access() == RouteAccess.SIGNED_IN_CLIENT
+                    && request.reader().isEmpty()) {
+                throw Readers.noStatement();
+            }
+            return new AdmittedRequest(match, request);
+        });
+    }
+
+    /** Health and files are never refused. Nor is a request that may be urgent: its handler decides. */
+    private void requireBudget(AdmittedRequest admitted) {
+        boolean hasBudget = budgets.allows(admitted.request().payer());
+        admitted.progress().setHadBudget(hasBudget);
+        if (!hasBudget && !admitted.route().isPublic() && !mayBeUrgent(admitted)) {
+            throw budgets.exhausted();
+        }
+    }
+
+    private static boolean mayBeUrgent(AdmittedRequest admitted) {
+        OptionalInt maxBytes = admitted.route().maxUrgentBytes();
+        long announcedBytes = numberInHeader(admitted, "content-length");
+        long arrivedBytes = admitted.progress().bodySize();
+        return maxBytes.isPresent() && Math.max(announcedBytes, arrivedBytes) <= maxBytes.getAsInt();
+    }
+
+    /** Runs the handler of a request that was admitted and has arrived whole. */
+    void work(AdmittedRequest admitted) {
+        Supplier<CompletableFuture<? extends GatewayReply>> step = () -> handle(admitted);
+        RouteWorker worker = admitted.route().worker();
+        boolean runsHere = worker == RouteWorker.INLINE && admitted.progress().bodySize() <= GatewayPlaces.FREE_BYTES;
+        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled = runsHere
+                ? CompletableFuture.supplyAsync(step, Runnable::run)
+                : admitted.request().queue(workers.get(worker), step);
+        forward(handled.thenCompose(reply -> reply), admitted.progress().reply());
+    }
+
+    /**
+     * Gives the target the outcome of the source. The node can keep the source for long, and through it the whole request. So
+     * the source lets go of the target once that is complete, as it is when the client has gone.
+     */
+    private static void forward(
+            CompletableFuture<? extends GatewayReply> source, CompletableFuture<GatewayReply> target) {
+        AtomicReference<CompletableFuture<GatewayReply>> targetUntilComplete = new AtomicReference<>(target);
+        target.whenComplete((reply, fault) -> targetUntilComplete.set(null));
+        source.whenComplete((reply, fault) -> {
+            CompletableFuture<GatewayReply> waiting = targetUntilComplete.get();
+            if (waiting == null) {
+                return;
+            }
+            if (fault == null) {
+                waiting.complete(reply);
+            } else {
+                waiting.completeExceptionally(fault);
+            }
+        });
+    }
+
+    private CompletableFuture<? extends GatewayReply> handle(AdmittedRequest admitted) {
+        try {
+            requireBudget(admitted); // again: the payer's earlier requests have been charged by now
+            requireMinHeight(admitted);
+            return admitted.route().handler().handle(admitted.request());
+        } catch (Exception e) {
+            HttpProblem problem = HttpProblem.of(e);
+            charges.chargeFailure(admitted.request().payer(), problem); // here, as the client may have hung up
+            throw problem;
+        }
+    }
+
+    private void requireMinHeight(AdmittedRequest admitted) {
+        long seenByClient = numberInHeader(admitted, MIN_HEIGHT_HEADER);
+        long height = headHeight.getAsLong();
+        if (seenByClient > height) {
+            throw ChainPosition.behind("this node", height, seenByClient);
+        }
+    }
+
+    /** Zero if the header is absent. */
+    private static long numberInHeader(AdmittedRequest admitted, String name) {
+        return admitted.request()
+                .head()
+                .headers()
+                .find(name)
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+}

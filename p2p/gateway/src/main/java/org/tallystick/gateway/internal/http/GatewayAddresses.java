@@ -1,0 +1,156 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.util.NetUtil;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.tallystick.gateway.internal.access.WebOrigins;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.routes.ApplicationRoute;
+
+/**
+ * The addresses under which clients reach a gateway.
+ *
+ * <p>A proxy may pass {@code Host} on, drop its port, or replace it by the gateway's own address, and it may or may not remove
+ * a path prefix. This class undoes those differences. It reads no {@code X-Forwarded-Host}: a page that has rebound its name to
+ * this machine can send that header too. Thread-safe.
+ */
+final class GatewayAddresses {
+    /** A request target in the form that is meant for proxies (RFC 9112, section 3.2.2). */
+    private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://(?<host>[^/?#]*)/?(?<rest>.*)");
+
+    private static final Pattern PROBE_PATHS = Pattern.compile("/metrics|/health/(live|ready)");
+    private static final Pattern PRINTABLE_ASCII = Pattern.compile("[!-~]*");
+
+    private final List<URI> given;
+    private volatile List<URI> loopback = List.of();
+
+    /** @param given the operator's addresses, each as {@link WebOrigins#normalize} returns it */
+    GatewayAddresses(List<URI> given) {
+        this.given = List.copyOf(given);
+    }
+
+    /** Adds the addresses that a gateway has by listening on loopback. */
+    void listeningOn(InetSocketAddress local, boolean tls) {
+        InetAddress ip = local.getAddress();
+        if (ip.isLoopbackAddress()) {
+            String scheme = tls ? "https://" : "http://";
+            String ipAsHost = ip instanceof Inet6Address ? "[::1]" : ip.getHostAddress();
+            loopback = Stream.of(ipAsHost, "localhost")
+                    .map(host -> WebOrigins.normalize(URI.create(scheme + host + ":" + local.getPort())))
+                    .toList();
+        }
+    }
+
+    /** The address to tell people. */
+    URI first() {
+        return given.isEmpty() ? loopback.get(0) : given.get(0);
+    }
+
+    /**
+     * Checks the {@code Host} of a request, and rewrites its target to a path of the gateway.
+     *
+     * @return the addresses that the client can have used, the likeliest first; none for a probe
+     * @throws HttpProblem when the request is for another host, or has to be redirected
+     */
+    List<URI> resolve(HttpRequest head) {
+        if (head.headers().getAll("host").size() > 1) { // a proxy may have gone by the other
+            throw HttpProblem.malformed("send one Host header");
+        }
+        Matcher absolute = ABSOLUTE_TARGET.matcher(head.uri());
+        if (absolute.matches()) {
+            head.headers().set("host", absolute.group("host"));
+            head.setUri("/" + absolute.group("rest"));
+        }
+        removePrefix(head);
+        String host = head.headers().get("host", "").toLowerCase(Locale.ROOT);
+        List<URI> candidates = addressesMeantBy(host);
+        if (candidates.isEmpty() && !isProbe(head, host)) {
+            throw new HttpProblem(
+                    HttpStatus.MISDIRECTED_REQUEST,
+                    "FOREIGN_HOST",
+                    "the Host is not one of the addresses that this gateway was given");
+        }
+        return candidates;
+    }
+
+    /** The target of a request without its query string. */
+    static String pathOf(HttpRequest head) {
+        int queryStart = head.uri().indexOf('?');
+        return queryStart < 0 ? head.uri() : head.uri().substring(0, queryStart);
+    }
+
+    private void removePrefix(HttpRequest head) {
+        String asFolder = pathOf(head) + "/";
+        String prefix = longestPrefixOf(asFolder);
+        String prefixWithoutSlash = prefix.substring(0, prefix.length() - 1);
+        boolean isPageWithoutSlash =
+                asFolder.equals(prefix) || asFolder.equals(prefixWithoutSlash + ApplicationRoute.PREFIX);
+        if (isPageWithoutSlash) { // the page's relative links need it
+            throw HttpProblem.redirect(locationWithSlash(head), "add a slash to the address");
+        }
+        head.setUri(head.uri().substring(prefixWithoutSlash.length()));
+    }
+
+    /** The longest of the operator's prefixes with which a path begins, or else a slash. Each ends in a slash. */
+    private String longestPrefixOf(String path) {
+        String longest = "/";
+        for (URI address : given) {
+            String prefix = address.getRawPath();
+            if (path.startsWith(prefix) && prefix.length() > longest.length()) {
+                longest = prefix;
+            }
+        }
+        return longest;
+    }
+
+    /** A relative location, which is right whatever a proxy has made of the host and the prefix. */
+    private static String locationWithSlash(HttpRequest head) {
+        String path = pathOf(head);
+        String lastSegment = path.substring(path.lastIndexOf('/') + 1);
+        String query = head.uri().substring(path.length());
+        boolean fitsInHeader = PRINTABLE_ASCII.matcher(query).matches();
+        return lastSegment + "/" + (fitsInHeader ? query : "");
+    }
+
+    private List<URI> addressesMeantBy(String host) {
+        List<URI> direct =
+                loopback.stream().filter(address -> hasAuthority(address, host)).toList();
+        if (!direct.isEmpty()) { // the client may also be behind a proxy that names its upstream
+            return Stream.concat(given.stream(), direct.stream()).toList();
+        }
+        return given.stream()
+                .filter(address ->
+                        hasAuthority(address, host) || address.getHost().equals(host))
+                .toList();
+    }
+
+    /** Whether a {@code Host} has the name and port of an address. It may spell out a default port. */
+    private static boolean hasAuthority(URI address, String host) {
+        if (host.equals(address.getRawAuthority())) {
+            return true;
+        }
+        return address.getPort() < 0 && host.equals(address.getHost() + ":" + WebOrigins.defaultPort(address));
+    }
+
+    /** Probes and Prometheus send an IP address, localhost or no host. DNS rebinding can cause none of these. */
+    private static boolean isProbe(HttpRequest head, String host) {
+        String withoutPort = host.replaceFirst(":[0-9]+$", "");
+        boolean hasNoDnsName = withoutPort.isEmpty()
+                || withoutPort.equals("localhost")
+                || NetUtil.isValidIpV4Address(withoutPort)
+                || NetUtil.isValidIpV6Address(withoutPort);
+        boolean asksLikeAProbe = head.method().equals(HttpMethod.OPTIONS)
+                || PROBE_PATHS.matcher(pathOf(head)).matches();
+        return hasNoDnsName && asksLikeAProbe;
+    }
+}

@@ -1,0 +1,253 @@
+package org.tallystick.gateway.internal.http;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Metrics;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.LedgerException;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * The gateway's certificate, from a PKCS #12 file that a renewal job replaces.
+ *
+ * <p>The file is read each second and compared by content, since times and names say nothing where links are swapped. A
+ * file that is missing, half-written, without a key or not valid now never replaces a certificate that works. Safe for use by
+ * several threads.
+ */
+public final class GatewayCertificate implements Supplier<SSLContext>, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayCertificate.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
+    /** Renewal jobs act when about a third of the lifetime is left, so a warning waits for the last fifth. */
+    private static final int NOTICE_DIVISOR = 5;
+    /** A job may be in the middle of its work for this many checks before health mentions it. */
+    private static final int TOLERATED_FAILURES = 5;
+
+    private final Path file;
+    private final Supplier<char[]> password;
+    private final InstantSource clock;
+    private volatile LoadedKeyStore current;
+    private volatile int failuresInARow; // written by one thread at a time
+    private Optional<NodeRuntime> watcher = Optional.empty(); // guarded by this
+
+    /** A file's content, and the time in which all of its certificates are valid. */
+    private static final class LoadedKeyStore {
+        final byte[] content;
+        final SSLContext context;
+        final Instant from;
+        final Instant until;
+
+        LoadedKeyStore(byte[] content, SSLContext context, List<X509Certificate> certificates) {
+            this.content = content;
+            this.context = context;
+            this.from = certificates.stream()
+                    .map(certificate -> certificate.getNotBefore().toInstant())
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            this.until = certificates.stream()
+                    .map(certificate -> certificate.getNotAfter().toInstant())
+                    .min(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+
+        /** When health begins to warn of the expiry. */
+        Instant warnFrom() {
+            Duration lastPart = Duration.between(from, until).dividedBy(NOTICE_DIVISOR);
+            return until.minus(lastPart.compareTo(LONGEST_NOTICE) < 0 ? lastPart : LONGEST_NOTICE);
+        }
+
+        boolean isValidAt(Instant time) {
+            return !time.isBefore(from) && !time.isAfter(until);
+        }
+    }
+
+    private GatewayCertificate(Path file, Supplier<char[]> password, InstantSource clock) {
+        this.file = file;
+        this.password = password;
+        this.clock = clock;
+    }
+
+    /** Reads the file. An expired certificate is accepted here, with a warning: the node has other duties than HTTP. */
+    public static GatewayCertificate open(Path file, Supplier<char[]> password, InstantSource clock) {
+        GatewayCertificate certificate = new GatewayCertificate(file, password, clock);
+        try {
+            certificate.current = certificate.load(certificate.read());
+            return certificate;
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new LedgerException("the key store " + file + " cannot be opened: " + reason(e), e);
+        }
+    }
+
+    private static String reason(Exception fault) {
+        if (fault instanceof AccessDeniedException) { // as when a renewal job has written it as root
+            return "the user " + System.getProperty("user.name") + " may not read it";
+        } else if (fault instanceof NoSuchFileException) {
+            return "there is no such file";
+        }
+        return fault.getMessage() == null ? "it is incomplete" : fault.getMessage();
+    }
+
+    private byte[] read() throws IOException {
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) { // a pipe would block
+            throw new IOException("it is not a regular file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(MAX_FILE_BYTES);
+        }
+    }
+
+    private LoadedKeyStore load(byte[] content) throws IOException, GeneralSecurityException {
+        if (new String(content, StandardCharsets.ISO_8859_1).contains("-----BEGIN ")) {
+            throw new KeyStoreException("it is PEM; convert certificate and key with openssl pkcs12 -export");
+        }
+        char[] secret = password.get();
+        KeyStore store = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
+        store.load(new ByteArrayInputStream(content), secret);
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            Certificate[] chain = store.getCertificateChain(alias);
+            if (chain != null) {
+                Arrays.stream(chain).map(X509Certificate.class::cast).forEach(certificates::add);
+            }
+        }
+        if (certificates.isEmpty()) {
+            throw new KeyStoreException("it has no private key with a certificate");
+        }
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509", JdkProvider.JSSE.get());
+        keys.init(store, secret);
+        SSLContext context = SSLContext.getInstance("TLSv1.3", JdkProvider.JSSE.get());
+        context.init(keys.getKeyManagers(), new TrustManager[0], null);
+        return new LoadedKeyStore(content, context, certificates);
+    }
+
+    /** The context for a new connection. Open connections keep theirs. */
+    @Override
+    public SSLContext get() {
+        return current.context;
+    }
+
+    /** Checks the file each second, on a thread of its own, until closed. */
+    public synchronized void watch(String threadName) {
+        NodeRuntime runtime =
+                new SystemRuntime(threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, CHECK_INTERVAL);
+        watcher = Optional.of(runtime);
+        scheduleCheck(runtime, runtime.serial("certificate"));
+    }
+
+    private void scheduleCheck(NodeRuntime timers, Executor thread) {
+        Runnable check = () -> {
+            try {
+                refresh();
+            } finally {
+                scheduleCheck(timers, thread);
+            }
+        };
+        timers.schedule(CHECK_INTERVAL, () -> thread.execute(check));
+    }
+
+    /** Takes the file's certificate if it has changed and can be used. */
+    void refresh() {
+        try {
+            byte[] content = read();
+            if (!Arrays.equals(content, current.content)) {
+                replaceBy(load(content));
+            }
+            failuresInARow = 0;
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            countFailure(e);
+        }
+    }
+
+    /** Logs the first failure that is not tolerated, and counts no further. */
+    private void countFailure(Exception fault) {
+        int earlier = failuresInARow;
+        if (earlier == TOLERATED_FAILURES) {
+            LOG.warn("the gateway keeps its certificate, as {} cannot be used: {}", file, reason(fault));
+        }
+        failuresInARow = Math.min(earlier, TOLERATED_FAILURES) + 1;
+    }
+
+    private void replaceBy(LoadedKeyStore next) throws KeyStoreException {
+        Instant now = clock.instant();
+        if (!next.isValidAt(now) && current.isValidAt(now)) {
+            throw new KeyStoreException("its certificate is valid from " + next.from + " until " + next.until);
+        }
+        current = next;
+        LOG.info("the gateway has a new certificate, valid until {}", next.until);
+    }
+
+    /** The end of the certificate in use, or of one of its issuers in the file if that comes first. */
+    Instant expiry() {
+        return current.until;
+    }
+
+    public List<Metrics.Series> metrics() {
+        return List.of(
+                gauge("expiry_timestamp_seconds", "End of the gateway's certificate", expiry().getEpochSecond()),
+                gauge(
+                        "warnings",
+                        "Warnings about the gateway's certificate in health",
+                        warnings().size()));
+    }
+
+    private static Metrics.Series gauge(String name, String help, long value) {
+        return new Metrics.Series(
+                "tallystick_gateway_certificate_" + name, Metrics.MetricType.GAUGE, help, "", Map.of(), (double) value);
+    }
+
+    /** For health, which is public; so they name no file. */
+    public List<String> warnings() {
+        LoadedKeyStore used = current;
+        Instant now = clock.instant();
+        String remedy = " Renew it; the gateway reads its key store again by itself.";
+        List<String> warnings = new ArrayList<>();
+        if (now.isAfter(used.until)) {
+            warnings.add("The gateway's certificate expired at " + used.until + ", and clients reject it." + remedy);
+        } else if (now.isBefore(used.from)) {
+            warnings.add("The gateway's certificate is not valid before " + used.from + ". Check the clock.");
+        } else if (now.isAfter(used.warnFrom())) {
+            warnings.add("The gateway's certificate expires at " + used.until + "." + remedy);
+        }
+        if (failuresInARow > TOLERATED_FAILURES) {
+            warnings.add("The gateway's key store has changed and cannot be used, so the previous certificate stays."
+                    + " The log says why; mend the file before the next restart.");
+        }
+        return warnings;
+    }
+
+    @Override
+    public synchronized void close() {
+        watcher.ifPresent(NodeRuntime::close);
+    }
+}

@@ -1,0 +1,53 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+
+/** Turns the head that Netty has decoded into a {@link GatewayRequest}, and undoes what proxies have done to it. Thread-safe. */
+final class HeadReader {
+    /** The schemes with which a browser signs in at a proxy, which may pass the header on. */
+    private static final Pattern PROXY_CREDENTIALS = Pattern.compile("(?i)(Basic|Digest|Negotiate|NTLM) .*");
+
+    private final GatewayAddresses addresses;
+    private final CorsPolicy cors;
+    private final TrustedProxies proxies;
+
+    HeadReader(GatewayAddresses addresses, CorsPolicy cors, TrustedProxies proxies) {
+        this.addresses = addresses;
+        this.cors = cors;
+        this.proxies = proxies;
+    }
+
+    /** The address of the client: the other end of the connection, or the address that a trusted proxy names. */
+    InetAddress clientOf(HttpRequest head, InetAddress peer) {
+        return proxies.clientOf(peer, head.headers().getAll(TrustedProxies.HEADER));
+    }
+
+    /**
+     * Reads a head. Afterwards its target is a path of the gateway, without the prefix.
+     *
+     * @throws HttpProblem when it is malformed, for another host, or from a foreign site
+     */
+    GatewayRequest read(HttpRequest head, GatewayPayer client) {
+        List<URI> gatewayAddresses = addresses.resolve(head);
+        cors.requireAllowed(head, gatewayAddresses);
+        HttpHeaders headers = head.headers();
+        if (PROXY_CREDENTIALS.matcher(headers.get("authorization", "")).matches()) {
+            headers.remove("authorization");
+        }
+        return GatewayRequest.of(
+                head.method().name(),
+                head.uri(),
+                name -> Optional.ofNullable(headers.get(name)),
+                gatewayAddresses,
+                client);
+    }
+}

@@ -1,0 +1,75 @@
+package org.tallystick.gateway.internal.http;
+
+import io.netty.channel.Channel;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** The socket of a gateway, and the I/O threads that all accept connections from it. */
+final class ListeningSocket {
+    /**
+     * The I/O threads, whatever the number of processors. While the processors are full each thread gets an equal part of them.
+     * One thread's part is too little for a flood of connections, and urgent ones then wait in the kernel's backlog, where no
+     * share protects them.
+     */
+    private static final int IO_THREADS = 4;
+
+    private final List<ConnectionLoop> loops;
+
+    /** @param name the beginning of the names of its threads */
+    ListeningSocket(String name) {
+        this.loops = IntStream.range(0, IO_THREADS)
+                .mapToObj(index -> new ConnectionLoop(name + "/io-" + index))
+                .toList();
+    }
+
+    /**
+     * Binds the socket and starts the threads. If that fails the socket is closed, and the caller must still call {@link #close}.
+     *
+     * @param onBound gets the address with its real port, before the first connection is accepted
+     * @param setUp makes the pipeline of an accepted channel, on that channel's thread
+     */
+    void open(
+            InetSocketAddress local,
+            Consumer<InetSocketAddress> onBound,
+            Function<Channel, ConnectionLoop.LoopConnection> setUp)
+            throws IOException {
+        ServerSocketChannel socket = ServerSocketChannel.open();
+        try {
+            socket.bind(local, NetUtil.SOMAXCONN);
+            onBound.accept((InetSocketAddress) socket.getLocalAddress());
+            loops.forEach(loop -> loop.start(socket, setUp));
+        } catch (IOException | RuntimeException e) {
+            closeAfter(e, socket);
+            throw e;
+        }
+    }
+
+    private static void closeAfter(Exception cause, ServerSocketChannel socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    /** Whether an I/O thread has ended. */
+    boolean hasStopped() {
+        return loops.stream().anyMatch(ConnectionLoop::hasStopped);
+    }
+
+    /** Closes the socket and all connections. Returns the threads, which are about to end. */
+    List<Thread> close() {
+        List<Thread> threads = new ArrayList<>();
+        for (ConnectionLoop loop : loops) {
+            loop.close().ifPresent(threads::add);
+        }
+        return threads;
+    }
+}

@@ -1,0 +1,100 @@
+package org.tallystick.gateway.internal.openapi;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.tallystick.gateway.internal.openapi.OpenApiPaths.TypedOperation;
+import org.tallystick.gateway.internal.reply.Documents.Draft;
+import org.tallystick.gateway.internal.reply.Documents.Prepared;
+import org.tallystick.gateway.internal.reply.Documents.QueryAnswer;
+import org.tallystick.gateway.internal.reply.Documents.RowDocument;
+import org.tallystick.gateway.internal.reply.Documents.RowList;
+import org.tallystick.gateway.internal.routes.PathTemplate;
+import org.tallystick.gateway.internal.routes.Route;
+import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordType;
+
+/**
+ * Gives each call, query, table and event of one contract a path of its own, so that generated clients have their types. Not
+ * thread-safe.
+ */
+final class ContractOperations {
+    private final ContractSchema contract;
+    private final SchemaComponents components;
+    private final GeneratedNames typeNames;
+    private final ContractTypes types;
+
+    /** @param typeNames shared by all contracts of the document */
+    ContractOperations(ContractSchema contract, SchemaComponents components, GeneratedNames typeNames) {
+        this.contract = contract;
+        this.components = components;
+        this.typeNames = typeNames;
+        this.types = new ContractTypes(contract.contract().name(), components, typeNames);
+    }
+
+    /** The operations of a route whose path has the parameters {@code contract} and {@code name}. */
+    List<TypedOperation> expand(Route route, ContractMember member) {
+        return switch (member) {
+            case CALL ->
+                contract.calls().stream().map(call -> prepareCall(route, call)).toList();
+            case QUERY ->
+                contract.queries().stream().map(query -> askQuery(route, query)).toList();
+            case TABLE_OR_EVENT -> lists(route);
+        };
+    }
+
+    private TypedOperation prepareCall(Route route, ContractSchema.Operation call) {
+        String name = call.type().name();
+        String stem = types.stemOf(name);
+        Map<String, Object> draft = define(stem, "Draft", Draft.class, Map.of("call", types.schemaOf(call.type())));
+        Map<String, Object> answer = components.schemaOf(Prepared.class);
+        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(draft), answer);
+    }
+
+    private TypedOperation askQuery(Route route, ContractSchema.Operation query) {
+        String name = query.type().name();
+        String stem = types.stemOf(name);
+        Map<String, Object> request = types.schemaOf(query.type());
+        Map<String, Object> value = types.schemaOf(query.answer());
+        Map<String, Object> answer = define(stem, "Answer", QueryAnswer.class, Map.of("value", value));
+        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(request), answer);
+    }
+
+    /**
+     * A table or a type of event, as a list.
+     *
+     * @param rowMembers the schemas of the members {@code key} and {@code value} of its rows
+     */
+    private record TypedList(String name, String stem, Map<String, Object> rowMembers) {}
+
+    private List<TypedOperation> lists(Route route) {
+        Map<String, TypedList> byName = new TreeMap<>();
+        for (ContractSchema.Table table : contract.tables()) {
+            Map<String, Object> members =
+                    Map.of("key", types.schemaOf(table.key()), "value", types.schemaOf(table.value()));
+            byName.put(table.name(), new TypedList(table.name(), types.stemOf(table.name()), members));
+        }
+        for (RecordType event : contract.events()) {
+            Map<String, Object> members = Map.of("value", types.schemaOf(event));
+            byName.put(event.name(), new TypedList(event.name(), types.stemOf(event.name() + "Events"), members));
+        }
+        return byName.values().stream().map(list -> readList(route, list)).toList();
+    }
+
+    private TypedOperation readList(Route route, TypedList list) {
+        Map<String, Object> row = define(list.stem(), "Row", RowDocument.class, list.rowMembers());
+        Map<String, Object> page = define(list.stem(), "Page", RowList.class, Map.of("rows", JsonSchemas.arrayOf(row)));
+        return new TypedOperation(pathOf(route, list.name()), route.id() + list.stem(), Optional.empty(), page);
+    }
+
+    /** Defines a copy of one of the gateway's documents, in which some members have the types of this contract. */
+    private Map<String, Object> define(String stem, String kind, Class<?> document, Map<String, Object> typedMembers) {
+        return components.defineRecord(typeNames.take(stem, kind), document, typedMembers);
+    }
+
+    private PathTemplate pathOf(Route route, String name) {
+        return route.path().with("contract", contract.contract().name()).with("name", name);
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.gateway.internal.openapi;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.ValueJson;
+
+/**
+ * The schemas of the types of one contract. Not thread-safe.
+ *
+ * <p>Generated clients must compile whatever a contract's author has named things. So the name of each type begins with that of
+ * its contract, and ends in a word that says its kind, such as {@code Record}. That keeps it apart from the types of languages
+ * and generators; {@link GeneratedNames} keeps it apart from the others in the document.
+ */
+final class ContractTypes {
+    private final String contract;
+    private final SchemaComponents components;
+    private final GeneratedNames typeNames;
+    private final Map<TypeAndKind, Map<String, Object>> references = new HashMap<>();
+
+    /** A record can be described twice: as a {@code Record}, and with its name inside as a variant's {@code Option}. */
+    private record TypeAndKind(FieldType type, String kind) {}
+
+    /** @param typeNames shared by all contracts of the document */
+    ContractTypes(String contract, SchemaComponents components, GeneratedNames typeNames) {
+        this.contract = contract;
+        this.components = components;
+        this.typeNames = typeNames;
+    }
+
+    /** The beginning of the generated names for a member of this contract, such as {@code TokenIssue}. */
+    String stemOf(String member) {
+        return GeneratedNames.joined(contract + " " + member);
+    }
+
+    /** The schema of what {@link ValueJson} writes for a type. */
+    Map<String, Object> schemaOf(FieldType type) {
+        if (type instanceof RecordType record) {
+            return recordSchema(record);
+        } else if (type instanceof FieldType.Variant variant) {
+            return variantSchema(variant);
+        } else if (type instanceof FieldType.Maybe maybe) { // its record does not list it as required
+            return schemaOf(maybe.of());
+        } else if (type instanceof FieldType.Sequence list) {
+            return listSchema(list);
+        } else if (type instanceof FieldType.Choice choice) {
+            return defineOnce(choice, choice.name(), "Choice", () -> choiceSchema(choice));
+        } else if (type instanceof FieldType.Text text) {
+            return JsonSchemas.ofType("string")
+                    .and("maxLength", text.maxBytes())
+                    .build();
+        } else if (type instanceof FieldType.Basic basic) {
+            return JsonSchemas.of(basic);
+        }
+        return JsonSchemas.matching("[0-9a-f]*"); // bytes
+    }
+
+    private Map<String, Object> listSchema(FieldType.Sequence list) {
+        Map<String, Object> item = schemaOf(list.of());
+        if (list.of() instanceof FieldType.Maybe) {
+            item = JsonSchemas.oneOf(List.of(item, JsonSchemas.ofType("null").build()));
+        }
+        return JsonSchemas.ofType("array")
+                .and("maxItems", list.maxItems())
+                .and("items", item)
+                .build();
+    }
+
+    private Map<String, Object> recordSchema(RecordType record) {
+        if (!GeneratedNames.canBeFields(fieldNames(record))) {
+            return plainObject(List.of(record), ContractTypes::fieldNames);
+        }
+        return defineOnce(record, record.name(), "Record", () -> objectSchema(record, Map.of()));
+    }
+
+    /** One of several records. With only one, {@code _type} need not be sent, so it is not among the fields. */
+    private Map<String, Object> variantSchema(FieldType.Variant variant) {
+        List<RecordType> options = variant.options();
+        if (options.size() == 1) {
+            return recordSchema(options.get(0));
+        }
+        boolean canBeClasses =
+                options.stream().map(ContractTypes::tagAndFieldNames).allMatch(GeneratedNames::canBeFields);
+        if (options.isEmpty() || !canBeClasses) {
+            return plainObject(options, ContractTypes::tagAndFieldNames);
+        }
+        List<Map<String, Object>> optionSchemas =
+                options.stream().map(this::optionSchema).toList();
+        String name = options.get(0).name() + "Or" + options.get(1).name();
+        return defineOnce(variant, name, "Variant", () -> JsonSchemas.oneOf(optionSchemas));
+    }
+
+    private Map<String, Object> optionSchema(RecordType option) {
+        Map<String, Object> tag = Map.of(
+                ValueJson.TYPE, JsonSchemas.enumOf(List.of(option.name())).build());
+        return defineOnce(option, option.name(), "Option", () -> objectSchema(option, tag));
+    }
+
+    /** @param leading required properties that stand before the fields */
+    private Map<String, Object> objectSchema(RecordType record, Map<String, Object> leading) {
+        Map<String, Object> properties = new LinkedHashMap<>(leading);
+        List<String> required = new ArrayList<>(leading.keySet());
+        for (RecordType.Field field : record.fields()) {
+            properties.put(field.name(), schemaOf(field.type()));
+            if (!(field.type() instanceof FieldType.Maybe)) {
+                required.add(field.name());
+            }
+        }
+        return JsonSchemas.objectOf(properties, required);
+    }
+
+    /** For records whose members would clash in a generated class: clients pass a map or plain object instead. */
+    private static Map<String, Object> plainObject(
+            List<RecordType> records, Function<RecordType, List<String>> membersOf) {
+        String forms = records.stream()
+                .map(record -> record.name() + " with " + String.join(", ", membersOf.apply(record)))
+                .collect(Collectors.joining("; or "));
+        return JsonSchemas.ofType("object")
+                .and("description", "A plain object: " + forms)
+                .build();
+    }
+
+    private static List<String> fieldNames(RecordType record) {
+        return record.fields().stream().map(RecordType.Field::name).toList();
+    }
+
+    private static List<String> tagAndFieldNames(RecordType option) {
+        return Stream.concat(Stream.of(ValueJson.TYPE), fieldNames(option).stream())
+                .toList();
+    }
+
+    /** Generators write constants in upper case. If two would then clash, the schema gives them distinct names. */
+    private static Map<String, Object> choiceSchema(FieldType.Choice choice) {
+        GeneratedNames constants = GeneratedNames.ofTypes();
+        List<String> upperCase = choice.values().stream()
+                .map(value -> value.toUpperCase(Locale.ROOT))
+                .toList();
+        List<String> distinct =
+                upperCase.stream().map(name -> constants.take(name, "")).toList();
+        JsonMembers schema = JsonSchemas.enumOf(choice.values());
+        if (!distinct.equals(upperCase)) {
+            schema.and("x-enum-varnames", distinct);
+        }
+        return schema.build();
+    }
+
+    /** A reference to the schema of a type, which is defined at its first use. */
+    private Map<String, Object> defineOnce(
+            FieldType type, String name, String kind, Supplier<Map<String, Object>> schema) {
+        TypeAndKind key = new TypeAndKind(type, kind);
+        if (!references.containsKey(key)) { // not computeIfAbsent: the schema defines the types of its fields
+            String typeName = typeNames.take(stemOf(name), kind);
+            references.put(key, components.define(typeName, schema.get()));
+        }
+        return references.get(key);
+    }
+}

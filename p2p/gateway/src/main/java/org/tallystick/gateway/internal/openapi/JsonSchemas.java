@@ -1,0 +1,66 @@
+package org.tallystick.gateway.internal.openapi;
+
+import java.util.List;
+import java.util.Map;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.ValueJson;
+
+/** Makes JSON Schemas (draft 2020-12) as plain maps. */
+final class JsonSchemas {
+    /** Accepts every value. */
+    static final Map<String, Object> ANY = Map.of();
+
+    static final Map<String, Object> STRING = ofType("string").build();
+    static final Map<String, Object> BINARY =
+            ofType("string").and("format", "binary").build();
+
+    private JsonSchemas() {}
+
+    /** Begins a schema, to which the caller adds further keywords. */
+    static JsonMembers ofType(String type) {
+        return JsonMembers.of("type", type);
+    }
+
+    static Map<String, Object> arrayOf(Map<String, Object> items) {
+        return ofType("array").and("items", items).build();
+    }
+
+    static JsonMembers enumOf(List<?> constants) {
+        return ofType("string").and("enum", constants);
+    }
+
+    static Map<String, Object> oneOf(List<Map<String, Object>> options) {
+        return Map.of("oneOf", options);
+    }
+
+    /** A string that matches a regular expression as a whole. */
+    static Map<String, Object> matching(String pattern) {
+        return ofType("string").and("pattern", "^" + pattern + "$").build();
+    }
+
+    static Map<String, Object> objectOf(Map<String, Object> properties, List<String> required) {
+        JsonMembers schema = ofType("object").and("properties", properties);
+        if (!required.isEmpty()) {
+            schema.and("required", required);
+        }
+        return schema.build();
+    }
+
+    /** The form that {@link ValueJson} gives a value of a basic type. */
+    static Map<String, Object> of(FieldType.Basic type) {
+        return switch (type) {
+            case NOTHING -> ANY;
+            case BOOLEAN -> ofType("boolean").build();
+            case INT -> ofType("integer").and("format", "int32").build();
+            case LONG -> matching("-?[0-9]+");
+            case AMOUNT -> matching("[0-9]+");
+            case INSTANT ->
+                ofType("string")
+                        .and("description", "RFC 3339; Unix milliseconds outside the years 1 to 9999")
+                        .build();
+            case HASH, ACCOUNT -> matching("[0-9a-f]{64}");
+            case KEY -> matching("ed25519:[0-9a-f]{64}");
+            case SIGNATURE -> matching("ed25519:[0-9a-f]{64}:[0-9a-f]{128}");
+        };
+    }
+}

@@ -1,0 +1,122 @@
+package org.tallystick.gateway.internal.openapi;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.tallystick.gateway.internal.reply.Documents.Problem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.routes.PathTemplate;
+import org.tallystick.gateway.internal.routes.Route;
+import org.tallystick.gateway.internal.routes.RouteDescription;
+import org.tallystick.schema.FieldType;
+
+/** The member {@code paths} of one OpenAPI document. Not thread-safe. */
+final class OpenApiPaths {
+    /** The name under which the document defines a reader's statement. */
+    static final String SECURITY_SCHEME = "statement";
+
+    private static final Map<String, String> HELP_BY_PARAMETER = Map.of(
+            "where", "FIELD:COMPARISON:VALUE, such as value.amount:ge:100; comparisons are eq, ne, lt, le, gt, ge",
+            "order", "A field, with - before it for the reverse order; - alone reverses the order of keys or events",
+            "after", "The member next of the page before",
+            "since", "The epoch of the reader's checkpoint, at which the proof begins; default: 0",
+            "from", "A height, or the id of the last message that was handled; default: the next block",
+            "wait", "false for an answer that ends after the messages that there are now; default: true");
+
+    private final SchemaComponents components;
+    private final GeneratedNames operationNames = GeneratedNames.ofOperations();
+    private final Map<String, Map<String, Object>> operationsByPathAndMethod = new TreeMap<>();
+
+    /**
+     * What the document says of a route, or of its use for one member of a contract.
+     *
+     * @param wantedId gets a number if it clashes with an earlier one
+     * @param request the schema of the JSON that the client sends
+     * @param answer the schema of the answer
+     */
+    record TypedOperation(
+            PathTemplate path, String wantedId, Optional<Map<String, Object>> request, Map<String, Object> answer) {}
+
+    OpenApiPaths(SchemaComponents components) {
+        this.components = components;
+    }
+
+    Map<String, Map<String, Object>> toJson() {
+        return Collections.unmodifiableMap(operationsByPathAndMethod);
+    }
+
+    void add(Route route, TypedOperation typed) {
+        List<Object> security = route.isPublic() ? List.of() : List.of(Map.of(SECURITY_SCHEME, List.of()));
+        JsonMembers operation = JsonMembers.of("operationId", operationNames.take(typed.wantedId(), ""))
+                .and("summary", route.description().summary())
+                .and("security", security)
+                .and("parameters", parameters(typed.path(), route.query()));
+        typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(schema)));
+        operation.and("responses", responses(route.description(), typed.answer()));
+
+        operationsByPathAndMethod
+                .computeIfAbsent(typed.path().toString(), path -> new TreeMap<>())
+                .put(route.method().toLowerCase(Locale.ROOT), operation.build());
+    }
+
+    private static List<Map<String, Object>> parameters(PathTemplate path, List<String> query) {
+        List<Map<String, Object>> parameters = new ArrayList<>();
+        path.parameterNames().forEach(name -> parameters.add(pathParameter(name)));
+        query.forEach(name -> parameters.add(queryParameter(name)));
+        return parameters;
+    }
+
+    private static Map<String, Object> pathParameter(String name) {
+        return JsonMembers.of("name", name)
+                .and("in", "path")
+                .and("required", true)
+                .and("schema", JsonSchemas.STRING)
+                .build();
+    }
+
+    private static Map<String, Object> queryParameter(String name) {
+        JsonMembers parameter = JsonMembers.of("name", name).and("in", "query");
+        if (HELP_BY_PARAMETER.containsKey(name)) {
+            parameter.and("description", HELP_BY_PARAMETER.get(name));
+        }
+        Map<String, Object> schema = switch (name) {
+            case "where" -> JsonSchemas.arrayOf(JsonSchemas.STRING);
+            case "limit" -> JsonSchemas.of(FieldType.Basic.INT);
+            default -> JsonSchemas.STRING;
+        };
+        return parameter.and("schema", schema).build();
+    }
+
+    private static Map<String, Object> requestBody(Map<String, Object> schema) {
+        return JsonMembers.of("required", true)
+                .and("content", content(MediaTypes.JSON, schema))
+                .build();
+    }
+
+    private Map<String, Object> responses(RouteDescription description, Map<String, Object> answerSchema) {
+        Map<String, Object> answer = content(description.answer().mediaType(), answerSchema);
+        Map<String, Object> problem = content(MediaTypes.PROBLEM, components.schemaOf(Problem.class));
+        JsonMembers responses = JsonMembers.of(keyOf(HttpStatus.OK), response("The answer", answer));
+        description
+                .otherAnswers()
+                .forEach((status, meaning) -> responses.and(keyOf(status), response(meaning, answer)));
+        return responses.and("default", response("A problem", problem)).build();
+    }
+
+    private static String keyOf(HttpStatus status) {
+        return Integer.toString(status.code());
+    }
+
+    private static Map<String, Object> response(String meaning, Map<String, Object> content) {
+        return JsonMembers.of("description", meaning).and("content", content).build();
+    }
+
+    private static Map<String, Object> content(String mediaType, Map<String, Object> schema) {
+        return Map.of(mediaType, Map.of("schema", schema));
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.gateway.internal.reply;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.Preview;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.proof.Disclosure;
+
+/**
+ * The JSON documents that the gateway sends and takes, as records. {@link RecordJson} writes them.
+ *
+ * <p>The names of these records and of their components are part of the HTTP API: they are the names of types and members in
+ * the OpenAPI document. A component of type {@code Object} holds a plain JSON value whose form a contract's schema gives.
+ */
+public final class Documents {
+    private Documents() {}
+
+    /** The body of an {@link HttpProblem}. */
+    public record Problem(int status, String title, String reason, String detail, Optional<NamedRecord> revert) {}
+
+    /** A call, event or reason: its value, or its bytes when no schema here describes them. */
+    public record NamedRecord(ContractId contract, String name, Optional<Object> value, Optional<Bytes> encoded) {}
+
+    // The node
+
+    /** The node's health. It is public, and tells a client the chain and the time for its statement. */
+    public record HealthReport(boolean ready, String state, String detail, Hash chainId, Instant time) {}
+
+    /**
+     * An overview of the node for operators.
+     *
+     * @param pending the number of transactions in the mempool
+     * @param projectionLag the number of final blocks that the projection lacks; empty without a projection
+     */
+    public record NodeStatus(
+            HealthReport health,
+            List<String> warnings,
+            NodeId node,
+            BlockRef head,
+            long epoch,
+            int pending,
+            long storeBytes,
+            int quorum,
+            List<Metrics.Participation> validators,
+            List<PeerEntry> peers,
+            List<AccountName> governors,
+            List<QuotaEntry> quotas,
+            Optional<Long> projectionLag) {}
+
+    /** The two quotas of an organisation, each with its use. */
+    public record QuotaEntry(String organisation, long bytesPerDay, long bytesUsed, long stateBytes, long stateUsed) {}
+
+    /** A connected peer; it has a name if it is a validator. */
+    public record PeerEntry(NodeId node, Optional<String> name, String address) {}
+
+    /** A governor. */
+    public record AccountName(AccountId account, String name) {}
+
+    /** The genesis in its canonical encoding and as the text of a genesis file. */
+    public record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
+
+    // Accounts and transactions
+
+    /** An account; {@code keys} is empty while it has only its first key. */
+    public record AccountDocument(AccountId id, Optional<AccountRecord> keys, Optional<String> organisation) {}
+
+    /** The values that a client puts into its next transaction in a lane. */
+    public record LaneState(int lane, long sequence, Instant validUntil, long resourceLimit) {}
+
+    /** A call that a client wants the gateway to encode. */
+    public record Draft(AccountId sender, Optional<Integer> lane, Object call) {}
+
+    /** An encoded {@link Draft}: the body of the transaction, and the message that its sender must sign. */
+    public record Prepared(Hash id, Bytes body, Bytes message) {}
+
+    /** A signed transaction. */
+    public record Submission(Bytes body, List<TransactionSignature> signatures) {}
+
+    /** The status of a transaction. The first three are final. */
+    public enum Standing {
+        SUCCEEDED,
+        REVERTED,
+        FAILED,
+        PENDING,
+        DROPPED,
+        INDETERMINATE
+    }
+
+    /** A transaction, with a receipt once it is final. The detail says why it has not succeeded. */
+    public record TransactionDocument(
+            Hash id, Standing status, Optional<String> detail, Optional<ReceiptDocument> receipt) {}
+
+    /** What a final transaction called and caused. The time is that of its block; the answer to a submission lacks it. */
+    public record ReceiptDocument(
+            long height,
+            int index,
+            Optional<Instant> time,
+            AccountId sender,
+            NamedRecord call,
+            Optional<Object> result,
+            Optional<NamedRecord> revert,
+            List<NamedRecord> events) {}
+
+    /** Final transactions, the newest first. */
+    public record TransactionList(List<TransactionDocument> transactions) {}
+
+    // Blocks
+
+    /** The header of a final block. The proposer is a validator's name, or its key if it is no validator any more. */
+    public record BlockLine(
+            long height, Hash hash, Hash parent, Hash stateRoot, Instant time, String proposer, int transactionCount) {}
+
+    /** Final blocks, the newest first. */
+    public record BlockList(List<BlockLine> blocks) {}
+
+    /** A block with a page of its transactions. */
+    public record BlockDocument(BlockLine block, List<TransactionDocument> transactions) {}
+
+    // Contracts
+
+    /** The schemas of the contracts in force. */
+    public record SchemaList(List<Object> contracts) {}
+
+    /** A contract's answer, and the height of the state that it read. */
+    public record QueryAnswer(long height, Optional<Object> value) {}
+
+    /** An entry of a table, which has no value when it was removed; or an event, which has no key. */
+    public record RowDocument(
+            String contract,
+            String name,
+            long height,
+            Optional<Object> key,
+            Optional<Object> value,
+            Optional<Hash> transaction,
+            Optional<Instant> time,
+            Optional<AccountId> sender) {}
+
+    /** A page of a list. A stream from its {@code position} has the later changes. */
+    public record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
+
+    /** What a proposal would change if it were decided now, or the obstacle that would make it fail. */
+    public record PreviewDocument(
+            List<String> sentences,
+            Optional<String> obstacle,
+            List<Preview.ValueChange> changes,
+            List<String> warnings) {}
+
+    // Attachments
+
+    /** The attachments about one person. */
+    public record HoldingList(List<LedgerAttachments.Holding> holdings) {}
+
+    /** An attachment: its small fields, each as a text of JSON with its proof, and the names of its blobs. */
+    public record AttachmentDocument(Registration entry, List<Disclosure> fields, List<String> blobs) {}
+}

@@ -1,0 +1,4 @@
+package org.tallystick.gateway.internal.reply;
+
+/** What a request is answered with: a whole response, or a stream of events that stays open. */
+public sealed interface GatewayReply permits HttpAnswer, EventStream {}

@@ -1,0 +1,12 @@
+package org.tallystick.gateway.internal.reply;
+
+/** The media types of requests and answers. */
+public final class MediaTypes {
+    public static final String JSON = "application/json";
+    public static final String PROBLEM = "application/problem+json";
+    public static final String BINARY = "application/octet-stream";
+    public static final String EVENT_STREAM = "text/event-stream";
+    public static final String TEXT = "text/plain";
+
+    private MediaTypes() {}
+}

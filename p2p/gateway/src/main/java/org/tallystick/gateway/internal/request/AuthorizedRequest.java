@@ -1,0 +1,58 @@
+package org.tallystick.gateway.internal.request;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.gateway.internal.shares.JobQueue;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.AccountId;
+
+/**
+ * A request whose client may use its route. Handlers get only these.
+ *
+ * @param reader the account that has signed in; empty for a client without a statement, and on a public route
+ * @param payer the reader if it pays for itself, and otherwise the client's address
+ */
+public record AuthorizedRequest(
+        GatewayRequest head, Optional<AccountId> reader, GatewayPayer payer, RequestProgress progress) {
+
+    /** A request without a reader, for which its address pays. */
+    public static AuthorizedRequest anonymous(GatewayRequest head, RequestProgress progress) {
+        return new AuthorizedRequest(head, Optional.empty(), head.address(), progress);
+    }
+
+    public RequestParameters parameters() {
+        return head.parameters();
+    }
+
+    /** Queues the next step of this request, at the cost of its payer. */
+    public <T> CompletableFuture<T> queue(JobQueue worker, Supplier<T> step) {
+        return progress.queue(worker, payer, step);
+    }
+
+    /** Parses the body. A body can be taken only once. */
+    public JsonNode takeJson() throws MalformedException {
+        return JsonText.parse(takeBody());
+    }
+
+    /**
+     * The unchecked bytes of the body. A body can be taken only once.
+     *
+     * @throws HttpProblem unless the client has declared it as JSON
+     */
+    public byte[] takeBody() {
+        String mediaType = head.headers().find("content-type").orElse("").toLowerCase(Locale.ROOT);
+        if (!mediaType.startsWith(MediaTypes.JSON)) {
+            throw new HttpProblem(
+                    HttpStatus.UNSUPPORTED_MEDIA_TYPE, "MALFORMED", "send Content-Type: application/json");
+        }
+        return progress.takeBody();
+    }
+}

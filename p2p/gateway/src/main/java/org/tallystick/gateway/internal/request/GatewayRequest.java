@@ -1,0 +1,53 @@
+package org.tallystick.gateway.internal.request;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+
+/**
+ * The head of a request: all that a client says before the body. Immutable.
+ *
+ * @param method in upper case; GET for a HEAD request too
+ * @param path without the gateway's prefix and the query string, and not decoded
+ * @param gatewayAddresses those that the client can have used, the likeliest first; none for a probe
+ * @param address the client's IP address, as a payer
+ */
+public record GatewayRequest(
+        String method,
+        String path,
+        RequestParameters parameters,
+        HeaderLookup headers,
+        List<URI> gatewayAddresses,
+        GatewayPayer address) {
+
+    /** The headers of a request. */
+    public interface HeaderLookup {
+        /** The first value of the header with a name, in whatever case the client wrote the name. */
+        Optional<String> find(String name);
+    }
+
+    /**
+     * A request from the method and target of its first line.
+     *
+     * @throws HttpProblem when the query string is malformed
+     */
+    public static GatewayRequest of(
+            String method, String target, HeaderLookup headers, List<URI> gatewayAddresses, GatewayPayer address) {
+        return new GatewayRequest(
+                method.equals("HEAD") ? "GET" : method,
+                new QueryStringDecoder(target).rawPath(),
+                RequestParameters.parse(target),
+                headers,
+                gatewayAddresses,
+                address);
+    }
+
+    /** The same request with the parameters that its route finds in its path. */
+    public GatewayRequest withPathParameters(Map<String, String> ofPath) {
+        return new GatewayRequest(method, path, parameters.with(ofPath), headers, gatewayAddresses, address);
+    }
+}

@@ -1,0 +1,99 @@
+package org.tallystick.gateway.internal.request;
+
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+
+/** The parameters of a request by name: those of its query string and, once its route is known, of its path. Immutable. */
+public final class RequestParameters {
+    /** Netty's decoder drops further ones silently, and a list without its last filter would show too much. */
+    private static final int MAX_PARAMETERS = 64;
+
+    private final Map<String, List<String>> values;
+
+    private RequestParameters(Map<String, List<String>> values) {
+        this.values = values;
+    }
+
+    /**
+     * Reads the query string of a request target.
+     *
+     * @param target has one character for each byte that the client sent
+     * @throws HttpProblem when it has too many parameters, or one that is not UTF-8
+     */
+    static RequestParameters parse(String target) {
+        Map<String, List<String>> raw = new QueryStringDecoder(
+                        target,
+                        StandardCharsets.ISO_8859_1,
+                        /* hasPath= */ true,
+                        MAX_PARAMETERS + 1,
+                        /* semicolonIsNormalChar= */ true)
+                .parameters();
+        int count = raw.values().stream().mapToInt(List::size).sum();
+        if (count > MAX_PARAMETERS) {
+            throw HttpProblem.malformed("an address has at most " + MAX_PARAMETERS + " parameters");
+        }
+        Map<String, List<String>> decoded = new HashMap<>();
+        raw.forEach((name, texts) -> decoded.put(
+                name, texts.stream().map(RequestParameters::decodeUtf8).toList()));
+        return new RequestParameters(decoded);
+    }
+
+    /** Decodes bytes that have come as one character each. Netty would replace malformed ones silently. */
+    private static String decodeUtf8(String bytes) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(StandardCharsets.ISO_8859_1.encode(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw HttpProblem.malformed("the parameters of an address are text in UTF-8");
+        }
+    }
+
+    /** These parameters and those of a path, which replace any of the same name. */
+    RequestParameters with(Map<String, String> ofPath) {
+        Map<String, List<String>> all = new HashMap<>(values);
+        ofPath.forEach((name, value) -> all.put(name, List.of(value)));
+        return new RequestParameters(all);
+    }
+
+    public Set<String> names() {
+        return Collections.unmodifiableSet(values.keySet());
+    }
+
+    /** A parameter of the path, which is always present. */
+    public String get(String name) {
+        return find(name).orElseThrow();
+    }
+
+    /** The first value of an optional parameter. */
+    public Optional<String> find(String name) {
+        return all(name).stream().findFirst();
+    }
+
+    /** The values of a parameter that can be repeated, in their order. */
+    public List<String> all(String name) {
+        return values.getOrDefault(name, List.of());
+    }
+
+    /**
+     * A parameter as a whole number; empty if it is absent.
+     *
+     * @throws IllegalArgumentException when it is no number from {@code min} to {@code max}
+     */
+    public Optional<Long> number(String name, long min, long max) {
+        Optional<Long> number = find(name).map(Long::parseLong);
+        if (number.isPresent() && (number.get() < min || number.get() > max)) {
+            throw new IllegalArgumentException(name + " is from " + min + " to " + max + ", not " + number.get());
+        }
+        return number;
+    }
+}

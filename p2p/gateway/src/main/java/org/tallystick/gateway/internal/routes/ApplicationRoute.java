@@ -1,0 +1,87 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
+import org.tallystick.gateway.internal.shares.PayerTree;
+import org.tallystick.model.Bytes;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * The operations of a {@link WebApplication}. Thread-safe.
+ *
+ * <p>The application keeps a call, with its body, even after the client has hung up, and the gateway cannot take it back. So
+ * room must be left in advance: what a payer has, added to what its groups and its tier have, stays within a bound. Each
+ * group that takes all it can thus leaves as much to the others.
+ */
+public final class ApplicationRoute {
+    /** The beginning of the paths of an application's operations and files. */
+    public static final String PREFIX = "/app/";
+
+    /** The bound on the sum over a payer, its groups and its tier: 16 MiB for an account alone, 12 MiB for an address. */
+    private static final long MAX_SUM_BYTES = 48 << 20;
+
+    private static final int MIN_BYTES_PER_CALL = 32 << 10;
+
+    private final WebApplication application;
+    private final NodeRuntime runtime;
+    private final Duration longestCall;
+    /** A token for each call that the application has not answered, with its bytes. Guarded by this. */
+    private final PayerTree<Object> underWay = new PayerTree<>();
+
+    /** @param longestCall after which a call counts as lost, so that a fault in the application cannot use up the room */
+    public ApplicationRoute(WebApplication application, NodeRuntime runtime, Duration longestCall) {
+        this.application = application;
+        this.runtime = runtime;
+        this.longestCall = longestCall;
+    }
+
+    public Route route() {
+        return Route.post(PREFIX + "{operation}")
+                .id("callApplication")
+                .access(RouteAccess.SIGNED_IN_CLIENT)
+                .on(RouteWorker.INLINE)
+                .answerLater(AnswerFormat.json(Object.class), this::call);
+    }
+
+    private CompletableFuture<HttpAnswer> call(AuthorizedRequest request) {
+        int bytes = Math.max(MIN_BYTES_PER_CALL, request.progress().bodySize());
+        Object token = reserve(request.payer(), bytes);
+        NodeRuntime.Scheduled giveUp = runtime.schedule(longestCall, () -> release(token));
+        return CompletableFuture.completedFuture(request)
+                .thenCompose(this::handOver) // inside the future, so that an exception releases the room too
+                .whenComplete((json, fault) -> {
+                    giveUp.cancel();
+                    release(token);
+                })
+                .thenApply(json -> HttpAnswer.ok(MediaTypes.JSON, json));
+    }
+
+    private CompletableFuture<Bytes> handOver(AuthorizedRequest request) {
+        String operation = request.parameters().get("operation");
+        return application.call(operation, request.reader().orElseThrow(), Bytes.wrap(request.takeBody()));
+    }
+
+    private synchronized Object reserve(GatewayPayer payer, long bytes) {
+        long sumWithThisCall = 0;
+        for (long total : underWay.totalsOf(payer)) {
+            sumWithThisCall += total + bytes;
+        }
+        if (sumWithThisCall > MAX_SUM_BYTES) {
+            throw HttpProblem.busy("the application still works on this client's share of calls");
+        }
+        Object token = new Object();
+        underWay.put(token, payer, bytes);
+        return token;
+    }
+
+    private synchronized void release(Object token) {
+        underWay.remove(token);
+    }
+}

@@ -1,0 +1,40 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.gateway.internal.reply.Documents.BlockLine;
+import org.tallystick.gateway.internal.reply.Documents.RowDocument;
+import org.tallystick.gateway.internal.reply.RecordJson;
+import org.tallystick.model.Hash;
+
+/**
+ * The messages that one block adds to one kind of stream.
+ *
+ * @param messages by their index; a state entry that no schema describes is empty and keeps its index, so that all nodes count
+ *     alike
+ */
+record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messages) {
+    // Estimates of what the objects take beside their text.
+    private static final long OVERHEAD_BYTES_PER_BLOCK = 200;
+    private static final long OVERHEAD_BYTES_PER_MESSAGE = 100;
+
+    /** The JSON of a message, and the names by which clients filter. A block has empty names. */
+    record StreamMessage(String contract, String name, String json) {
+        static StreamMessage of(RowDocument row) {
+            return new StreamMessage(row.contract(), row.name(), RecordJson.text(row));
+        }
+
+        static StreamMessage of(BlockLine block) {
+            return new StreamMessage("", "", RecordJson.text(block));
+        }
+    }
+
+    /** About how much memory it takes. */
+    long estimatedBytes() {
+        long text = messages.stream()
+                .flatMap(Optional::stream)
+                .mapToLong(message -> message.json().length())
+                .sum();
+        return OVERHEAD_BYTES_PER_BLOCK + OVERHEAD_BYTES_PER_MESSAGE * messages.size() + text;
+    }
+}

@@ -1,0 +1,134 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
+import org.tallystick.api.QueryResult;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.reply.Documents.PreviewDocument;
+import org.tallystick.gateway.internal.reply.Documents.QueryAnswer;
+import org.tallystick.gateway.internal.reply.Documents.SchemaList;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.RequestParameters;
+import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.ValueJson;
+
+/** The schemas of the contracts, their queries, and previews of proposals. */
+public final class ContractRoutes {
+    /** What a contract sees as the reader of a client that has not signed in. No key has this account. */
+    private static final AccountId ANONYMOUS_READER = new AccountId(Hash.ZERO);
+
+    private final Ledger ledger;
+    private final SchemasInForce schemas;
+    private final DocumentMaker documents;
+    /** Used only on the worker of queries. */
+    private final QueryDeadline deadline;
+    /** The schemas in force as plain JSON values. Used only on the worker of blocks. */
+    private final Map<SchemaDecoder, Object> schemaJsonCache = new HashMap<>();
+
+    /** @param patience how long a request waits for a contract's code */
+    public ContractRoutes(Ledger ledger, Duration patience) {
+        this.ledger = ledger;
+        this.schemas = new SchemasInForce(ledger);
+        this.documents = new DocumentMaker(ledger);
+        this.deadline = new QueryDeadline(patience);
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/contracts")
+                        .id("listContracts")
+                        .summary("The schemas in force, with labels")
+                        .access(RouteAccess.CLIENT)
+                        .on(RouteWorker.BLOCKS)
+                        .answerJson(SchemaList.class, request -> schemaList()),
+                Route.post("/v1/contracts/{contract}/queries/{name}")
+                        .id("query")
+                        .summary("Asks a contract")
+                        .describedForEach(ContractMember.QUERY)
+                        .access(RouteAccess.CONTRACT)
+                        .on(RouteWorker.QUERIES)
+                        .answerJson(QueryAnswer.class, this::query),
+                Route.get("/v1/proposals/{id}/preview")
+                        .id("previewProposal")
+                        .summary("What an open proposal would change now")
+                        .query("language")
+                        .access(RouteAccess.ALL)
+                        .on(RouteWorker.QUERIES)
+                        .answerJson(PreviewDocument.class, this::preview));
+    }
+
+    private SchemaList schemaList() throws MalformedException {
+        Collection<SchemaDecoder> inForce = ledger.state().schemas().values();
+        schemaJsonCache.keySet().retainAll(inForce);
+        for (SchemaDecoder decoder : inForce) {
+            if (!schemaJsonCache.containsKey(decoder)) {
+                JsonNode json = JsonText.parse(decoder.schema().toJson());
+                schemaJsonCache.put(decoder, JsonText.valueOf(json));
+            }
+        }
+        return new SchemaList(inForce.stream().map(schemaJsonCache::get).toList());
+    }
+
+    private QueryAnswer query(AuthorizedRequest request)
+            throws MalformedException, InterruptedException, ExecutionException {
+        RequestParameters parameters = request.parameters();
+        SchemaDecoder decoder = schemas.require(parameters.get("contract"));
+        ContractSchema.Operation operation =
+                SchemasInForce.operation(decoder.schema().queries(), parameters.get("name"));
+        RecordValue query = (RecordValue) JsonValueReader.read(operation.type(), request.takeJson());
+        AccountId reader = request.reader().orElse(ANONYMOUS_READER);
+        ContractId contract = decoder.schema().contract();
+
+        String kind = "query " + AccessScope.ofContract(parameters).path();
+        QueryResult result =
+                deadline.await(kind, () -> ledger.state().queryAs(reader, contract, decoder.encode(query)));
+        if (result instanceof QueryResult.Reverted reverted) {
+            String detail = reverted.reason().map(documents::describe).orElse(reverted.message());
+            throw HttpProblem.reverted(
+                    reverted.code(), detail, reverted.reason().map(documents::revert));
+        }
+        QueryResult.Answer answer = (QueryResult.Answer) result;
+        Object json = ValueJson.write(operation.answer(), decoder.answer(query, answer.value()));
+        return new QueryAnswer(answer.at().height(), Optional.ofNullable(json));
+    }
+
+    private PreviewDocument preview(AuthorizedRequest request) throws InterruptedException, ExecutionException {
+        OpenProposal open = openProposal(Hash.fromHex(request.parameters().get("id")));
+        Locale language =
+                Locale.forLanguageTag(request.parameters().find("language").orElse("en"));
+        Preview preview = deadline.await("preview", () -> ledger.governance().preview(open.proposal(), language));
+        List<String> warnings = preview.validators().stream()
+                .flatMap(change -> change.warnings().stream())
+                .map(warning -> warning.message())
+                .toList();
+        return new PreviewDocument(preview.sentences(), preview.obstacle(), preview.changes(), warnings);
+    }
+
+    private OpenProposal openProposal(Hash id) {
+        return ledger.governance().status().join().stream()
+                .flatMap(status -> status.open().stream())
+                .filter(proposal -> proposal.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> HttpProblem.notFound("open proposal " + id));
+    }
+}

@@ -1,0 +1,174 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.tallystick.api.FinalBlock;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerState;
+import org.tallystick.gateway.internal.reply.Documents;
+import org.tallystick.gateway.internal.reply.Documents.BlockLine;
+import org.tallystick.gateway.internal.reply.Documents.NamedRecord;
+import org.tallystick.gateway.internal.reply.Documents.ReceiptDocument;
+import org.tallystick.gateway.internal.reply.Documents.RowDocument;
+import org.tallystick.gateway.internal.reply.Documents.Standing;
+import org.tallystick.gateway.internal.reply.Documents.TransactionDocument;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.Validator;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.ValueJson;
+
+/** Turns what the ledger holds into {@link Documents}, with the schemas in force. Thread-safe. */
+final class DocumentMaker {
+    private static final String LANGUAGE_OF_DETAILS = "en";
+
+    private final Ledger ledger;
+    private final SchemasInForce schemas;
+
+    DocumentMaker(Ledger ledger) {
+        this.ledger = ledger;
+        this.schemas = new SchemasInForce(ledger);
+    }
+
+    BlockLine blockLine(FinalBlock block) {
+        BlockHeader header = block.block().header();
+        return new BlockLine(
+                block.height(),
+                block.hash(),
+                header.parent(),
+                header.stateRoot(),
+                block.timestamp(),
+                proposerOf(block),
+                header.transactionCount());
+    }
+
+    /** The name of a present validator, or else the key. The genesis block has no proposer. */
+    private String proposerOf(FinalBlock block) {
+        PublicKey key = block.block().header().proposer();
+        return ledger.config().validators().validators().stream()
+                .filter(validator -> validator.key().equals(key))
+                .map(Validator::name)
+                .findFirst()
+                .orElse(block.height() == 0 ? "" : key.toString());
+    }
+
+    /** A final transaction, with the time of its block if that is known. */
+    TransactionDocument transaction(Transaction body, Receipt receipt, Optional<Instant> time) {
+        Outcome outcome = receipt.outcome();
+        Optional<RecordValue> call = schemas.tryToRead(body.contract().name(), decoder -> decoder.call(body.call()));
+        ReceiptDocument document = new ReceiptDocument(
+                receipt.height(),
+                receipt.index(),
+                time,
+                body.sender(),
+                namedRecord(body.contract(), "", body.call(), call),
+                resultOf(body.contract(), call, outcome),
+                outcome instanceof Outcome.Reverted reverted ? Optional.of(revert(reverted)) : Optional.empty(),
+                receipt.events().stream().map(this::event).toList());
+        return new TransactionDocument(
+                receipt.transactionId(), standingOf(outcome), detailOf(outcome), Optional.of(document));
+    }
+
+    private static Standing standingOf(Outcome outcome) {
+        if (outcome instanceof Outcome.Reverted) {
+            return Standing.REVERTED;
+        }
+        return outcome instanceof Outcome.Failed ? Standing.FAILED : Standing.SUCCEEDED;
+    }
+
+    private Optional<String> detailOf(Outcome outcome) {
+        if (outcome instanceof Outcome.Reverted reverted) {
+            return Optional.of(describe(reverted));
+        } else if (outcome instanceof Outcome.Failed failed) {
+            return Optional.of(failed.cause().name());
+        }
+        return Optional.empty();
+    }
+
+    /** What a call has returned: as JSON, or as bytes if no schema describes the call. */
+    private Optional<Object> resultOf(ContractId contract, Optional<RecordValue> call, Outcome outcome) {
+        Bytes result = outcome instanceof Outcome.Succeeded succeeded ? succeeded.result() : Bytes.EMPTY;
+        if (result.size() == 0) {
+            return Optional.empty();
+        } else if (call.isEmpty()) {
+            return Optional.of(result);
+        }
+        return schemas.tryToRead(contract.name(), decoder -> {
+            String name = call.get().type().name();
+            FieldType type =
+                    SchemasInForce.operation(decoder.schema().calls(), name).answer();
+            return ValueJson.write(type, decoder.answer(call.get(), result));
+        });
+    }
+
+    /** The reason of a revert, with its values. */
+    NamedRecord revert(Outcome.Reverted reverted) {
+        Optional<RecordValue> reason =
+                schemas.tryToRead(reverted.contract().name(), decoder -> decoder.reason(reverted));
+        return namedRecord(reverted.contract(), reverted.code(), reverted.values(), reason);
+    }
+
+    /** The reason of a revert as a sentence, or its code if no schema describes it. */
+    String describe(Outcome.Reverted reverted) {
+        Optional<String> sentence = schemas.tryToRead(
+                reverted.contract().name(),
+                decoder -> decoder.schema().describe(decoder.reason(reverted), LANGUAGE_OF_DETAILS));
+        return sentence.orElse(reverted.code());
+    }
+
+    private NamedRecord event(ContractEvent event) {
+        Optional<RecordValue> value = schemas.tryToRead(event.contract().name(), decoder -> decoder.event(event));
+        return namedRecord(event.contract(), event.name(), event.data(), value);
+    }
+
+    private static NamedRecord namedRecord(
+            ContractId contract, String nameIfUnreadable, Bytes encoded, Optional<RecordValue> decoded) {
+        if (decoded.isEmpty()) {
+            return new NamedRecord(contract, nameIfUnreadable, Optional.empty(), Optional.of(encoded));
+        }
+        RecordType type = decoded.get().type();
+        Object json = ValueJson.write(type, decoded.get());
+        return new NamedRecord(contract, type.name(), Optional.of(json), Optional.empty());
+    }
+
+    /** A state entry as the row of a table; empty for an entry that belongs to no table. */
+    Optional<RowDocument> tableRow(LedgerState.StateEntry entry, long height) {
+        Optional<SchemaDecoder.Entry> decoded = schemas.tryToRead(
+                entry.contract(),
+                decoder -> decoder.entry(entry.key(), entry.value()).orElse(null));
+        return decoded.map(row -> new RowDocument(
+                entry.contract(),
+                row.table().name(),
+                height,
+                Optional.ofNullable(ValueJson.write(row.table().key(), row.key())),
+                row.value().map(value -> ValueJson.write(row.table().value(), value)),
+                /* transaction= */ Optional.empty(),
+                /* time= */ Optional.empty(),
+                /* sender= */ Optional.empty()));
+    }
+
+    /** An event as a row; its value is its bytes if no schema describes it. */
+    RowDocument eventRow(ContractEvent event, long height, Hash transaction, Instant time, AccountId sender) {
+        Object value = event(event).value().orElse(event.data());
+        return new RowDocument(
+                event.contract().name(),
+                event.name(),
+                height,
+                /* key= */ Optional.empty(),
+                Optional.of(value),
+                Optional.of(transaction),
+                Optional.of(time),
+                Optional.of(sender));
+    }
+}

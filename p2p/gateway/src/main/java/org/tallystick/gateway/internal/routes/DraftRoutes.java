@@ -1,0 +1,110 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.gateway.internal.reply.Documents.Draft;
+import org.tallystick.gateway.internal.reply.Documents.LaneState;
+import org.tallystick.gateway.internal.reply.Documents.Prepared;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Transaction;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
+
+/** Helps a client to make a transaction. The gateway has no keys: it never signs. */
+public final class DraftRoutes {
+    /** How long a transaction stays valid, unless half of the ledger's maximum is shorter. */
+    private static final Duration VALIDITY = Duration.ofMinutes(2);
+
+    private final Ledger ledger;
+    private final SchemasInForce schemas;
+
+    public DraftRoutes(Ledger ledger) {
+        this.ledger = ledger;
+        this.schemas = new SchemasInForce(ledger);
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/accounts/{account}/lanes/{lane}")
+                        .id("getLane")
+                        .summary(
+                                "What the next transaction in a lane needs; the lane counts modulo the ledger's number of lanes")
+                        .access(RouteAccess.CLIENT)
+                        .on(RouteWorker.INLINE)
+                        .answerLater(AnswerFormat.json(LaneState.class), this::lane),
+                Route.post("/v1/contracts/{contract}/calls/{name}")
+                        .id("prepare")
+                        .summary("Encodes a call for a client that trusts this gateway; sign the message, then submit")
+                        .describedForEach(ContractMember.CALL)
+                        .access(RouteAccess.CLIENT)
+                        .on(RouteWorker.BLOCKS)
+                        .answerJson(Prepared.class, this::prepare));
+    }
+
+    private CompletableFuture<HttpAnswer> lane(AuthorizedRequest request) {
+        AccountId account = AccountId.fromHex(request.parameters().get("account"));
+        long lane = request.parameters().number("lane", 0, Transaction.MAX_LANE).orElseThrow();
+        return laneState(account, (int) lane).thenApply(state -> HttpAnswer.json(HttpStatus.OK, state));
+    }
+
+    private CompletableFuture<LaneState> laneState(AccountId account, int wantedLane) {
+        Parameters limits = ledger.config().parameters();
+        int lane = wantedLane % limits.maxLanes();
+        long validMillis = Math.min(VALIDITY.toMillis(), limits.maxTransactionLifetimeMs() / 2);
+        Instant validUntil = ledger.now().plusMillis(validMillis);
+        return ledger.state()
+                .nextSequence(account, lane)
+                .thenApply(sequence -> new LaneState(lane, sequence, validUntil, limits.maxResourceLimit()));
+    }
+
+    /** The body of the request is a {@link Draft}. */
+    private Prepared prepare(AuthorizedRequest request) throws MalformedException {
+        SchemaDecoder decoder = schemas.require(request.parameters().get("contract"));
+        String name = request.parameters().get("name");
+        RecordType callType =
+                SchemasInForce.operation(decoder.schema().calls(), name).type();
+
+        Map<String, JsonNode> draft = membersOfDraft(request.takeJson());
+        AccountId sender = AccountId.fromHex(draft.get("sender").text());
+        LaneState lane = laneState(sender, laneOf(draft)).join();
+        RecordValue call = (RecordValue) JsonValueReader.read(callType, draft.get("call"));
+
+        Transaction body = Transaction.builder(ledger.chainId(), sender)
+                .place(lane.lane(), lane.sequence())
+                .validUntil(lane.validUntil())
+                .call(decoder.schema().contract(), decoder.encode(call))
+                .resourceLimit(lane.resourceLimit())
+                .build();
+        Hash id = TransactionCodec.id(body);
+        Bytes message = Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id));
+        return new Prepared(id, TransactionCodec.encodeBody(body), message);
+    }
+
+    private static Map<String, JsonNode> membersOfDraft(JsonNode json) throws MalformedException {
+        boolean namesLane = json.members().containsKey("lane");
+        return json.object(namesLane ? Set.of("sender", "lane", "call") : Set.of("sender", "call"));
+    }
+
+    private static int laneOf(Map<String, JsonNode> draft) throws MalformedException {
+        JsonNode lane = draft.get("lane");
+        return lane == null || lane.isNull() ? 0 : lane.natural();
+    }
+}

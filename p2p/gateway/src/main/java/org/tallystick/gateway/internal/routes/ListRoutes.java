@@ -1,0 +1,152 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerState;
+import org.tallystick.api.Projection;
+import org.tallystick.gateway.internal.reply.ChainPosition;
+import org.tallystick.gateway.internal.reply.Documents.RowDocument;
+import org.tallystick.gateway.internal.reply.Documents.RowList;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.request.RequestParameters;
+import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
+
+/** Lists of a table's rows or of one type of event, page by page, from the node's {@link Projection}. */
+public final class ListRoutes {
+    private static final long DEFAULT_PAGE_SIZE = 50;
+    private static final String DESCENDING = "-";
+    private static final Pattern FILTER =
+            Pattern.compile("(?<field>[^:]*):(?<comparison>eq|ne|lt|le|gt|ge):(?<value>.*)", Pattern.DOTALL);
+
+    private final Ledger ledger;
+    private final SchemasInForce schemas;
+    private final DocumentMaker documents;
+
+    /**
+     * Where a list goes on.
+     *
+     * @param position the history of the page before
+     * @param row the last row of that page, as the projection names it
+     */
+    private record ListCursor(ChainPosition position, String row) {
+        private static final String SEPARATOR = "~";
+
+        static ListCursor parse(String text) {
+            String[] parts = text.split(SEPARATOR, 2);
+            if (parts.length == 2) {
+                ChainPosition position = ChainPosition.parse(parts[0]);
+                if (position.seen().isPresent()) {
+                    return new ListCursor(position, parts[1]);
+                }
+            }
+            throw new IllegalArgumentException("after is the member next of the page before");
+        }
+
+        @Override
+        public String toString() {
+            return position + SEPARATOR + row;
+        }
+    }
+
+    public ListRoutes(Ledger ledger) {
+        this.ledger = ledger;
+        this.schemas = new SchemasInForce(ledger);
+        this.documents = new DocumentMaker(ledger);
+    }
+
+    public List<Route> routes() {
+        return List.of(Route.get("/v1/contracts/{contract}/rows/{name}")
+                .id("list")
+                .summary("Rows of a table, or events of one type, from the projection")
+                .describedForEach(ContractMember.TABLE_OR_EVENT)
+                .query("where", "order", "after", "limit")
+                .access(RouteAccess.CONTRACT)
+                .on(RouteWorker.LISTS)
+                .answerJson(RowList.class, request -> list(request.parameters())));
+    }
+
+    private RowList list(RequestParameters parameters) {
+        Projection projection = ledger.service(Projection.class).orElseThrow(ListRoutes::noProjection);
+        ContractId contract =
+                schemas.require(parameters.get("contract")).schema().contract();
+        Optional<ListCursor> after = parameters.find("after").map(ListCursor::parse);
+        after.ifPresent(cursor -> cursor.position().requireOn(ledger));
+
+        Projection.Selection selection = selection(contract, parameters, after);
+        Projection.RowPage page = projection.list(selection);
+        ChainPosition position = ChainPosition.after(page.height(), page.block());
+        after.ifPresent(cursor -> requireContinues(cursor.position(), position));
+
+        List<RowDocument> rows = page.rows().stream()
+                .flatMap(row -> documentOf(contract, parameters.get("name"), row).stream())
+                .toList();
+        Optional<String> next = page.next().map(row -> new ListCursor(position, row).toString());
+        return new RowList(page.height(), position.toString(), rows, next);
+    }
+
+    private static HttpProblem noProjection() {
+        return new HttpProblem(
+                HttpStatus.NOT_IMPLEMENTED, "NO_PROJECTION", "this node has no projection; lists need one");
+    }
+
+    /**
+     * A page must not be older than the page before, or a change in between would be neither in the pages nor in the stream
+     * after them. And both pages must be of the node's history.
+     */
+    private void requireContinues(ChainPosition ofPageBefore, ChainPosition ofPage) {
+        if (ofPage.seenHeight() < ofPageBefore.seenHeight()) {
+            throw ChainPosition.behind("this node's list", ofPage.seenHeight(), ofPageBefore.seenHeight());
+        }
+        ofPage.requireOn(ledger);
+    }
+
+    private static Projection.Selection selection(
+            ContractId contract, RequestParameters parameters, Optional<ListCursor> after) {
+        List<Projection.Filter> filters =
+                parameters.all("where").stream().map(ListRoutes::parseFilter).toList();
+        String order = parameters.find("order").orElse("");
+        boolean isDescending = order.startsWith(DESCENDING);
+        String orderField = isDescending ? order.substring(DESCENDING.length()) : order;
+        long pageSize = parameters.number("limit", 1, Projection.MAX_ROWS).orElse(DEFAULT_PAGE_SIZE);
+        return new Projection.Selection(
+                contract,
+                parameters.get("name"),
+                filters,
+                orderField.isEmpty() ? Optional.empty() : Optional.of(orderField),
+                isDescending,
+                after.map(ListCursor::row),
+                (int) pageSize);
+    }
+
+    private static Projection.Filter parseFilter(String text) {
+        Matcher parts = FILTER.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("where is FIELD:COMPARISON:VALUE, with eq, ne, lt, le, gt or ge");
+        }
+        String comparison = parts.group("comparison").toUpperCase(Locale.ROOT);
+        return new Projection.Filter(
+                parts.group("field"), Projection.Comparison.valueOf(comparison), parts.group("value"));
+    }
+
+    /** A row with a transaction is an event. The row of a table is left out if the schema in force cannot read it. */
+    private Optional<RowDocument> documentOf(ContractId contract, String name, Projection.Row row) {
+        if (row.transaction().isEmpty()) {
+            LedgerState.StateEntry entry =
+                    new LedgerState.StateEntry(contract.name(), row.key(), Optional.of(row.value()));
+            return documents.tableRow(entry, row.height());
+        }
+        return Optional.of(documents.eventRow(
+                new ContractEvent(contract, name, row.value()),
+                row.height(),
+                row.transaction().get(),
+                row.time().orElseThrow(),
+                row.sender().orElseThrow()));
+    }
+}

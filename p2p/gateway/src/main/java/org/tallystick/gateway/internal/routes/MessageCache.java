@@ -1,0 +1,123 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.FinalBlock;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerState;
+import org.tallystick.gateway.internal.reply.ChainPosition;
+import org.tallystick.gateway.internal.reply.Documents.RowDocument;
+import org.tallystick.gateway.internal.reply.EventStream.StreamKind;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.routes.BlockMessages.StreamMessage;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractEvent;
+import org.tallystick.model.Receipt;
+
+/** Turns final blocks into the messages of streams, once for all readers. Used only on the thread of the {@link EventFeed}. */
+final class MessageCache {
+    private static final long MAX_BYTES = 16 << 20;
+    /** The order of a block's rows, so that a position means the same on every node. */
+    private static final Comparator<LedgerState.StateEntry> BY_KEY =
+            Comparator.comparing(LedgerState.StateEntry::contract).thenComparing(LedgerState.StateEntry::key);
+
+    private final Ledger ledger;
+    private final DocumentMaker documents;
+    private final Map<KindAndHeight, BlockMessages> cached = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private long cachedBytes;
+    /** All cached blocks lead to this position. */
+    private ChainPosition history = ChainPosition.startOf(0);
+
+    private record KindAndHeight(StreamKind kind, long height) {}
+
+    MessageCache(Ledger ledger) {
+        this.ledger = ledger;
+        this.documents = new DocumentMaker(ledger);
+    }
+
+    /** The problem for a stream from a height whose messages the node no longer has. */
+    static HttpProblem pruned(Ledger ledger, StreamKind kind, long height) {
+        String advice = kind == StreamKind.ROWS
+                ? "read the list, and follow from its position"
+                : "the first block is " + ledger.chain().firstKept();
+        return HttpProblem.pruned("the " + kind.label() + " of height " + height + " are not kept here; " + advice);
+    }
+
+    /** A node can replace its store while the gateway runs. Empties the cache unless the last block follows from its blocks. */
+    void forgetLostBlocks(BlockRef head) {
+        try {
+            history.requireOn(ledger);
+        } catch (HttpProblem lost) {
+            cached.clear();
+            cachedBytes = 0;
+        }
+        history = ChainPosition.after(head);
+    }
+
+    /**
+     * The messages of a final block; empty while the node has not published its changes of state.
+     *
+     * @throws HttpProblem when the node no longer has them
+     */
+    Optional<BlockMessages> get(StreamKind kind, long height) {
+        KindAndHeight key = new KindAndHeight(kind, height);
+        BlockMessages known = cached.get(key);
+        if (known != null) {
+            return Optional.of(known);
+        }
+        Optional<BlockMessages> made =
+                kind == StreamKind.ROWS ? fromChanges(height) : Optional.of(fromBlock(kind, height));
+        made.ifPresent(messages -> put(key, messages));
+        return made;
+    }
+
+    private void put(KindAndHeight key, BlockMessages messages) {
+        while (cachedBytes > MAX_BYTES) {
+            KindAndHeight leastRecentlyUsed = cached.keySet().iterator().next();
+            cachedBytes -= cached.remove(leastRecentlyUsed).estimatedBytes();
+        }
+        cached.put(key, messages);
+        cachedBytes += messages.estimatedBytes();
+    }
+
+    private Optional<BlockMessages> fromChanges(long height) {
+        List<LedgerState.BlockChanges> published =
+                ledger.state().changes(height, 1).orElseThrow(() -> pruned(ledger, StreamKind.ROWS, height));
+        if (published.isEmpty()) {
+            return Optional.empty();
+        }
+        LedgerState.BlockChanges changes = published.get(0);
+        List<Optional<StreamMessage>> messages = changes.entries().stream()
+                .sorted(BY_KEY)
+                .map(entry -> documents.tableRow(entry, height).map(StreamMessage::of))
+                .toList();
+        return Optional.of(new BlockMessages(changes.parent(), changes.block().hash(), messages));
+    }
+
+    private BlockMessages fromBlock(StreamKind kind, long height) {
+        FinalBlock block = ledger.chain().block(height).join().orElseThrow(() -> pruned(ledger, kind, height));
+        List<Optional<StreamMessage>> messages = kind == StreamKind.BLOCKS
+                ? List.of(Optional.of(StreamMessage.of(documents.blockLine(block))))
+                : eventsOf(block);
+        return new BlockMessages(block.block().header().parent(), block.hash(), messages);
+    }
+
+    private List<Optional<StreamMessage>> eventsOf(FinalBlock block) {
+        List<Optional<StreamMessage>> messages = new ArrayList<>();
+        for (Receipt receipt : block.receipts()) {
+            AccountId sender =
+                    block.block().transactions().get(receipt.index()).body().sender();
+            for (ContractEvent event : receipt.events()) {
+                RowDocument row =
+                        documents.eventRow(event, block.height(), receipt.transactionId(), block.timestamp(), sender);
+                messages.add(Optional.of(StreamMessage.of(row)));
+            }
+        }
+        return messages;
+    }
+}

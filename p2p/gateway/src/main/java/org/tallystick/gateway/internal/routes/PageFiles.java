@@ -1,0 +1,149 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.model.Bytes;
+
+/** The files of the page and of the application. Each is read and compressed once. No other resource is served. Thread-safe. */
+public final class PageFiles {
+    public static final List<String> PATHS = List.of(
+            "/",
+            "/page.css",
+            "/icon.svg",
+            "/tallystick.js",
+            "/js/client/built-in.js",
+            "/js/client/bytes.js",
+            "/js/client/claims.js",
+            "/js/client/client.js",
+            "/js/client/connection.js",
+            "/js/client/errors.js",
+            "/js/client/finality.js",
+            "/js/client/genesis.js",
+            "/js/client/keys.js",
+            "/js/client/objects.js",
+            "/js/client/proofs.js",
+            "/js/client/signing.js",
+            "/js/client/streams.js",
+            "/js/client/submission.js",
+            "/js/client/values.js",
+            "/page.js",
+            "/parts.js",
+            "/words.js",
+            "/js/page/actions.js",
+            "/js/page/columns.js",
+            "/js/page/controls.js",
+            "/js/page/elements.js",
+            "/js/page/en.js",
+            "/js/page/formats.js",
+            "/js/page/forms.js",
+            "/js/page/frame.js",
+            "/js/page/health.js",
+            "/js/page/nl.js",
+            "/js/page/proofs.js",
+            "/js/page/router.js",
+            "/js/page/screens/account.js",
+            "/js/page/screens/block.js",
+            "/js/page/screens/blocks.js",
+            "/js/page/screens/contract.js",
+            "/js/page/screens/contracts.js",
+            "/js/page/screens/governance.js",
+            "/js/page/screens/key.js",
+            "/js/page/screens/my-data.js",
+            "/js/page/screens/nodes.js",
+            "/js/page/screens/obstacle.js",
+            "/js/page/screens/overview.js",
+            "/js/page/screens/privacy.js",
+            "/js/page/screens/rows.js",
+            "/js/page/screens/search.js",
+            "/js/page/screens/transaction.js",
+            "/js/page/screens/trust.js",
+            "/js/page/session.js",
+            "/js/page/texts.js",
+            "/js/page/values.js");
+
+    private static final Map<String, String> MEDIA_TYPES_BY_EXTENSION = Map.of(
+            "html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml", "csv", "text/csv");
+
+    /** A weight of 0 refuses a coding (RFC 9110, section 12.4.2). */
+    private static final Pattern GZIP_REFUSED = Pattern.compile("gzip;q=0[.0]*");
+
+    private final Map<String, URL> sources = new HashMap<>();
+    private final Map<FileVariant, HttpAnswer> loaded = new ConcurrentHashMap<>();
+
+    private record FileVariant(String file, boolean gzip) {}
+
+    /** @throws IllegalArgumentException when a file of the application is missing, or of an unknown type */
+    public PageFiles(Optional<WebApplication> application) {
+        for (String path : PATHS) {
+            String file = fileOf(path);
+            sources.put(file, HttpGateway.class.getResource(file.substring(1)));
+        }
+        application.ifPresent(present -> present.files().forEach(this::addApplicationFile));
+    }
+
+    private void addApplicationFile(String name, URL source) {
+        if (source == null || mediaTypeOf(name).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the file " + name + " must exist and end in one of " + MEDIA_TYPES_BY_EXTENSION.keySet());
+        }
+        sources.put(ApplicationRoute.PREFIX + name, source);
+    }
+
+    private static String fileOf(String path) {
+        return path.endsWith("/") ? path + "index.html" : path;
+    }
+
+    private static Optional<String> mediaTypeOf(String file) {
+        String extension = file.substring(file.lastIndexOf('.') + 1);
+        return Optional.ofNullable(MEDIA_TYPES_BY_EXTENSION.get(extension));
+    }
+
+    boolean has(String path) {
+        return sources.containsKey(fileOf(path));
+    }
+
+    /** The answer to a request for a path that this class {@linkplain #has has}. */
+    HttpAnswer serve(GatewayRequest request) {
+        boolean gzip = acceptsGzip(request.headers().find("accept-encoding").orElse(""));
+        return loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
+    }
+
+    private static boolean acceptsGzip(String acceptEncoding) {
+        String[] codings =
+                acceptEncoding.toLowerCase(Locale.ROOT).replace(" ", "").split(",");
+        return Stream.of(codings)
+                .anyMatch(coding -> coding.startsWith("gzip")
+                        && !GZIP_REFUSED.matcher(coding).matches());
+    }
+
+    private HttpAnswer load(FileVariant variant) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (InputStream in = sources.get(variant.file()).openStream();
+                OutputStream out = variant.gzip() ? new GZIPOutputStream(bytes) : bytes) {
+            in.transferTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        String mediaType = mediaTypeOf(variant.file()).orElseThrow() + "; charset=utf-8";
+        Map<String, String> headers = variant.gzip() ? Map.of("content-encoding", "gzip") : Map.of();
+        return new HttpAnswer(HttpStatus.OK, mediaType, Bytes.wrap(bytes.toByteArray()), headers);
+    }
+}

@@ -1,0 +1,69 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The path of a route with its parameters in braces, such as {@code /v1/blocks/{block}}. Immutable. */
+public final class PathTemplate {
+    private final List<String> segments;
+
+    public PathTemplate(String text) {
+        this.segments = segmentsOf(text);
+    }
+
+    /** Slashes at the end are ignored. */
+    static List<String> segmentsOf(String path) {
+        return List.of(path.split("/"));
+    }
+
+    /** Whether a path, given as its segments, has this form. */
+    boolean matches(List<String> path) {
+        if (path.size() != segments.size()) {
+            return false;
+        }
+        for (int i = 0; i < segments.size(); i++) {
+            if (!isParameter(segments.get(i)) && !segments.get(i).equals(path.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The values of the parameters in a path that {@linkplain #matches matches}. */
+    Map<String, String> parametersIn(List<String> path) {
+        Map<String, String> values = new HashMap<>();
+        for (int i = 0; i < segments.size(); i++) {
+            if (isParameter(segments.get(i))) {
+                values.put(nameOf(segments.get(i)), path.get(i));
+            }
+        }
+        return values;
+    }
+
+    /** The names of the parameters, in their order. */
+    public List<String> parameterNames() {
+        return segments.stream()
+                .filter(PathTemplate::isParameter)
+                .map(PathTemplate::nameOf)
+                .toList();
+    }
+
+    /** This template with a fixed value in place of one parameter. */
+    public PathTemplate with(String parameter, String value) {
+        return new PathTemplate(toString().replace("{" + parameter + "}", value));
+    }
+
+    private static boolean isParameter(String segment) {
+        return segment.startsWith("{");
+    }
+
+    private static String nameOf(String parameter) {
+        return parameter.substring(1, parameter.length() - 1);
+    }
+
+    @Override
+    public String toString() {
+        return String.join("/", segments);
+    }
+}

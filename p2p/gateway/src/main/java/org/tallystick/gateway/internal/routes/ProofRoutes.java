@@ -1,0 +1,82 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.List;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.codec.StateKeys;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.request.RequestParameters;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+
+/** Proof files, which a client can check against the genesis or a checkpoint without trusting the gateway. */
+public final class ProofRoutes {
+    private final Ledger ledger;
+
+    public ProofRoutes(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                proof("/v1/proofs/blocks/{height}")
+                        .id("proveBlock")
+                        .summary("A proof file that a block is final")
+                        .access(RouteAccess.ALL)
+                        .answerBytes(request -> proveBlock(request.parameters())),
+                proof("/v1/proofs/transactions/{id}")
+                        .id("proveTransaction")
+                        .summary("A proof file that a transaction is final, with its outcome")
+                        .access(RouteAccess.ALL)
+                        .answerBytes(request -> proveTransaction(request.parameters())),
+                proof("/v1/proofs/state/{contract}/{key}")
+                        .id("proveState")
+                        .summary("A proof file that a state key has a value, or none")
+                        .access(RouteAccess.CONTRACT)
+                        .answerBytes(request -> proveState(request.parameters())),
+                proof("/v1/proofs/schemas/{contract}")
+                        .id("proveSchema")
+                        .summary("A proof file that a contract has a schema")
+                        .access(RouteAccess.CLIENT)
+                        .answerBytes(request -> proveSchema(request.parameters())));
+    }
+
+    private static Route.RouteBuilder proof(String path) {
+        return Route.get(path).query("since").on(RouteWorker.BLOCKS);
+    }
+
+    private Bytes proveBlock(RequestParameters parameters) {
+        long height = parameters.number("height", 0, Long.MAX_VALUE).orElseThrow();
+        return prove(ProofRequest.block(height), parameters);
+    }
+
+    private Bytes proveTransaction(RequestParameters parameters) {
+        return prove(ProofRequest.transaction(Hash.fromHex(parameters.get("id"))), parameters);
+    }
+
+    private Bytes proveState(RequestParameters parameters) {
+        ContractId contract = new ContractId(parameters.get("contract"));
+        return prove(ProofRequest.value(contract, Bytes.fromHex(parameters.get("key"))), parameters);
+    }
+
+    private Bytes proveSchema(RequestParameters parameters) {
+        ContractId contract = new ContractId(parameters.get("contract"));
+        return prove(ProofRequest.ledgerValue(StateKeys.schema(contract)), parameters);
+    }
+
+    private Bytes prove(ProofRequest claim, RequestParameters parameters) {
+        long sinceEpoch = parameters.number("since", 0, Integer.MAX_VALUE).orElse(0L);
+        ProofResult result = ledger.prove(claim.since(sinceEpoch)).join();
+        if (result instanceof ProofResult.Pruned pruned) {
+            throw HttpProblem.pruned(pruned.message());
+        } else if (result instanceof ProofResult.NotFinalYet early) {
+            throw new HttpProblem(HttpStatus.NOT_FOUND, "NOT_FINAL_YET", early.message());
+        } else if (result instanceof ProofResult.Unknown unknown) {
+            throw new HttpProblem(HttpStatus.NOT_FOUND, "NOT_FOUND", unknown.message());
+        }
+        return result.resultOrThrow().toBytes();
+    }
+}

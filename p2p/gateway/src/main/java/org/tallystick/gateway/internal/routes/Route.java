@@ -1,0 +1,169 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.internal.reply.GatewayReply;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.model.Bytes;
+
+/**
+ * One operation of the gateway. Dispatch, access and the OpenAPI document all follow from it. Declare one like this:
+ *
+ * <pre>{@code
+ * Route.get("/v1/blocks/{block}")
+ *         .id("getBlock")
+ *         .query("index", "limit")
+ *         .access(RouteAccess.ALL)
+ *         .on(RouteWorker.BLOCKS)
+ *         .answerJson(BlockDocument.class, this::block)
+ * }</pre>
+ *
+ * @param id its name in generated clients
+ * @param method GET or POST
+ * @param query the names of its optional parameters; a request with others is rejected
+ * @param maxUrgentBytes if present, a body up to this size reaches the handler even without budget. The handler must then
+ *     refuse it unless it is urgent
+ */
+public record Route(
+        String id,
+        String method,
+        PathTemplate path,
+        List<String> query,
+        RouteAccess access,
+        RouteWorker worker,
+        OptionalInt maxUrgentBytes,
+        RouteDescription description,
+        RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
+
+    /**
+     * Does the work of a route, on the route's worker.
+     *
+     * @param <T> its result
+     */
+    public interface RouteHandler<T> {
+        /** Whatever it throws becomes a problem, as {@link HttpProblem#of} says. */
+        T handle(AuthorizedRequest request) throws Exception;
+    }
+
+    public static RouteBuilder get(String path) {
+        return new RouteBuilder("GET", path);
+    }
+
+    public static RouteBuilder post(String path) {
+        return new RouteBuilder("POST", path);
+    }
+
+    public boolean isPublic() {
+        return access == RouteAccess.PUBLIC;
+    }
+
+    /** Collects the parts of a route. Id, access and worker are required; a method {@code answer…} completes the route. */
+    public static final class RouteBuilder {
+        private final String method;
+        private final PathTemplate path;
+        private final Map<HttpStatus, String> otherAnswers = new EnumMap<>(HttpStatus.class);
+        private String id;
+        private RouteAccess access;
+        private RouteWorker worker;
+        private List<String> query = List.of();
+        private OptionalInt maxUrgentBytes = OptionalInt.empty();
+        private String summary = "";
+        private Optional<Class<?>> requestBody = Optional.empty();
+        private Optional<ContractMember> expansion = Optional.empty();
+
+        private RouteBuilder(String method, String path) {
+            this.method = method;
+            this.path = new PathTemplate(path);
+        }
+
+        public RouteBuilder id(String id) {
+            this.id = id;
+            return this;
+        }
+
+        public RouteBuilder summary(String summary) {
+            this.summary = summary;
+            return this;
+        }
+
+        public RouteBuilder query(String... names) {
+            this.query = List.of(names);
+            return this;
+        }
+
+        public RouteBuilder access(RouteAccess access) {
+            this.access = access;
+            return this;
+        }
+
+        public RouteBuilder on(RouteWorker worker) {
+            this.worker = worker;
+            return this;
+        }
+
+        /** Sets {@link Route#maxUrgentBytes}. */
+        public RouteBuilder mayBeUrgentUpTo(int bytes) {
+            this.maxUrgentBytes = OptionalInt.of(bytes);
+            return this;
+        }
+
+        /** Sets {@link RouteDescription#requestBody}. */
+        RouteBuilder accepts(Class<?> document) {
+            this.requestBody = Optional.of(document);
+            return this;
+        }
+
+        /** Adds to {@link RouteDescription#otherAnswers}. */
+        RouteBuilder mayAnswer(HttpStatus status, String meaning) {
+            otherAnswers.put(status, meaning);
+            return this;
+        }
+
+        /** Sets {@link RouteDescription#expansion}. */
+        RouteBuilder describedForEach(ContractMember member) {
+            this.expansion = Optional.of(member);
+            return this;
+        }
+
+        /** The handler returns a document, which is sent with the status 200. */
+        public <T> Route answerJson(Class<T> document, RouteHandler<T> handler) {
+            return answer(
+                    AnswerFormat.json(document), request -> HttpAnswer.json(HttpStatus.OK, handler.handle(request)));
+        }
+
+        /** The handler returns bytes, which are sent with the status 200. */
+        Route answerBytes(RouteHandler<Bytes> handler) {
+            return answer(AnswerFormat.BINARY, request -> HttpAnswer.ok(MediaTypes.BINARY, handler.handle(request)));
+        }
+
+        /** The handler chooses the status and the media type. */
+        Route answer(AnswerFormat format, RouteHandler<HttpAnswer> handler) {
+            return answerLater(format, request -> CompletableFuture.completedFuture(handler.handle(request)));
+        }
+
+        /** The handler returns before it has the reply, which frees its worker. */
+        public Route answerLater(AnswerFormat format, RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
+            return new Route(
+                    Objects.requireNonNull(id, "id"),
+                    method,
+                    path,
+                    query,
+                    Objects.requireNonNull(access, "access"),
+                    Objects.requireNonNull(worker, "worker"),
+                    maxUrgentBytes,
+                    new RouteDescription(summary, requestBody, format, new EnumMap<>(otherAnswers), expansion),
+                    handler);
+        }
+    }
+}

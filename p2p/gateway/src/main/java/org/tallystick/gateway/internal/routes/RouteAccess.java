@@ -1,0 +1,35 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.Optional;
+import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.request.RequestParameters;
+
+/** Which clients may use a route. */
+public enum RouteAccess {
+    /** Every client, even one without budget. A statement is not looked at. */
+    PUBLIC,
+    /** Clients that may read {@link AccessScope#ALL}. */
+    ALL,
+    /** Clients that may read {@link AccessScope#METRICS}. */
+    METRICS,
+    /** Clients that may use {@link AccessScope#CLIENT}. */
+    CLIENT,
+    /** As {@link #CLIENT}, but the client must sign in even where that scope is public. */
+    SIGNED_IN_CLIENT,
+    /** Clients that may read {@link AccessScope#PERSONAL}. */
+    PERSONAL,
+    /** Clients that may read the scope which the parameters {@code contract} and {@code name} select. */
+    CONTRACT;
+
+    /** The scope that a request needs; empty on a public route. */
+    Optional<AccessScope> scopeOf(RequestParameters parameters) {
+        return switch (this) {
+            case PUBLIC -> Optional.empty();
+            case ALL -> Optional.of(AccessScope.ALL);
+            case METRICS -> Optional.of(AccessScope.METRICS);
+            case CLIENT, SIGNED_IN_CLIENT -> Optional.of(AccessScope.CLIENT);
+            case PERSONAL -> Optional.of(AccessScope.PERSONAL);
+            case CONTRACT -> Optional.of(AccessScope.ofContract(parameters));
+        };
+    }
+}

@@ -1,0 +1,82 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+
+/** Finds the route of a request. Thread-safe. */
+public final class RouteTable {
+    private final List<Route> routes;
+    private final PageFiles files;
+    /** Stands for all files. {@link #match} chooses it, so its path is not used. */
+    private final Route fileRoute;
+    /** Stands for OPTIONS on any path. The connection adds the CORS headers, which are all that a preflight asks for. */
+    private final Route optionsRoute;
+
+    /**
+     * A request with its route.
+     *
+     * @param head now has the parameters of the path too
+     * @param scope what the client must be allowed to read; empty on a public route
+     */
+    public record RouteMatch(Route route, GatewayRequest head, Optional<AccessScope> scope) {}
+
+    public RouteTable(List<Route> routes, PageFiles files) {
+        this.routes = List.copyOf(routes);
+        this.files = files;
+        this.fileRoute = publicRoute("getFile").answer(AnswerFormat.BINARY, request -> files.serve(request.head()));
+        this.optionsRoute = publicRoute("getOptions").answerJson(Object.class, request -> Map.of());
+    }
+
+    private static Route.RouteBuilder publicRoute(String id) {
+        return Route.get("/").id(id).access(RouteAccess.PUBLIC).on(RouteWorker.INLINE);
+    }
+
+    /**
+     * The route of a request.
+     *
+     * @throws HttpProblem when no route has its path and method
+     * @throws IllegalArgumentException when its parameters do not fit the route
+     */
+    public RouteMatch match(GatewayRequest head) {
+        if (head.method().equals("OPTIONS")) {
+            return new RouteMatch(optionsRoute, head, Optional.empty());
+        } else if (head.method().equals("GET") && files.has(head.path())) {
+            return new RouteMatch(fileRoute, head, Optional.empty());
+        }
+        List<String> path = PathTemplate.segmentsOf(head.path());
+        List<Route> onPath =
+                routes.stream().filter(route -> route.path().matches(path)).toList();
+        Route route = onPath.stream()
+                .filter(candidate -> candidate.method().equals(head.method()))
+                .findFirst()
+                .orElseThrow(() -> noRoute(head, onPath));
+        requireKnownParameters(route, head);
+        GatewayRequest bound = head.withPathParameters(route.path().parametersIn(path));
+        return new RouteMatch(route, bound, route.access().scopeOf(bound.parameters()));
+    }
+
+    /** A public route takes any parameter, since monitors add some to get past caches. */
+    private static void requireKnownParameters(Route route, GatewayRequest head) {
+        if (!route.isPublic() && !route.query().containsAll(head.parameters().names())) {
+            throw new IllegalArgumentException("the parameters of " + route.id() + " are " + route.query());
+        }
+    }
+
+    private HttpProblem noRoute(GatewayRequest head, List<Route> onPath) {
+        Set<String> methods = new LinkedHashSet<>();
+        if (files.has(head.path())) {
+            methods.add("GET");
+        }
+        onPath.forEach(route -> methods.add(route.method()));
+        return methods.isEmpty()
+                ? HttpProblem.notFound("such path; /v1/openapi.json lists all")
+                : HttpProblem.wrongMethod(List.copyOf(methods));
+    }
+}

@@ -1,0 +1,15 @@
+package org.tallystick.gateway.internal.routes;
+
+/** Where a handler runs. Each worker has a thread, so that a slow database or contract delays only its own kind of request. */
+public enum RouteWorker {
+    /** On the thread of the connection, or beside it if the body is large. The handler must not block. */
+    INLINE,
+    /** For handlers that read the node's store. */
+    BLOCKS,
+    /** For handlers that run the code of a contract. */
+    QUERIES,
+    /** For handlers that read the projection's database. */
+    LISTS,
+    /** For handlers that can wait for other nodes. This worker has threads for each group of payers. */
+    ATTACHMENTS
+}

@@ -1,0 +1,69 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.SchemaDecoder;
+
+/** Looks up the schemas of the contracts in force, and reads bytes with them. Thread-safe. */
+final class SchemasInForce {
+    private final Ledger ledger;
+
+    /** Reads some bytes with the decoder of their contract; returns null if they hold no value. */
+    interface SchemaReading<T> {
+        T read(SchemaDecoder decoder) throws MalformedException;
+    }
+
+    SchemasInForce(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    /**
+     * The decoder of a contract that a client has named.
+     *
+     * @throws HttpProblem when no such contract has a schema
+     */
+    SchemaDecoder require(String contract) {
+        return find(contract).orElseThrow(() -> HttpProblem.notFound("contract " + contract + " with a schema"));
+    }
+
+    /** Empty when the contract has no schema, or the bytes do not fit it: a block may have any bytes as a call. */
+    <T> Optional<T> tryToRead(String contract, SchemaReading<T> reading) {
+        Optional<SchemaDecoder> decoder = find(contract);
+        if (decoder.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(reading.read(decoder.get()));
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<SchemaDecoder> find(String contract) {
+        return Optional.ofNullable(ledger.state().schemas().get(contract));
+    }
+
+    /**
+     * The call or query with a name.
+     *
+     * @throws HttpProblem when there is none; it lists the names that exist
+     */
+    static ContractSchema.Operation operation(List<ContractSchema.Operation> operations, String name) {
+        for (ContractSchema.Operation operation : operations) {
+            if (operation.type().name().equals(name)) {
+                return operation;
+            }
+        }
+        throw unknownName(
+                name,
+                operations.stream().map(operation -> operation.type().name()).toList());
+    }
+
+    static HttpProblem unknownName(String name, List<String> known) {
+        return HttpProblem.notFound(name + " here; there are " + known);
+    }
+}

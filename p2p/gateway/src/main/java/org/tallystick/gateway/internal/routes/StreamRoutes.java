@@ -1,0 +1,122 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.Ledger;
+import org.tallystick.gateway.internal.reply.ChainPosition;
+import org.tallystick.gateway.internal.reply.EventStream;
+import org.tallystick.gateway.internal.reply.EventStream.StreamKind;
+import org.tallystick.gateway.internal.reply.GatewayReply;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestParameters;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.model.Bytes;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordType;
+
+/** Opens streams of blocks, events and changed rows. The {@link EventFeed} makes their messages. */
+public final class StreamRoutes {
+    /** How long a polling client that has caught up is told to wait. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final Ledger ledger;
+    private final EventFeed feed;
+    private final SchemasInForce schemas;
+
+    public StreamRoutes(Ledger ledger, EventFeed feed) {
+        this.ledger = ledger;
+        this.feed = feed;
+        this.schemas = new SchemasInForce(ledger);
+    }
+
+    public List<Route> routes() {
+        AnswerFormat format = AnswerFormat.text(MediaTypes.EVENT_STREAM);
+        return List.of(
+                Route.get("/v1/streams/blocks")
+                        .id("streamBlocks")
+                        .summary("Each final block as a BlockLine")
+                        .query("from", "wait")
+                        .access(RouteAccess.ALL)
+                        .on(RouteWorker.BLOCKS)
+                        .answerLater(format, request -> open(StreamKind.BLOCKS, request)),
+                Route.get("/v1/streams/events")
+                        .id("streamEvents")
+                        .summary("Each event as a RowDocument")
+                        .query("from", "contract", "name", "wait")
+                        .access(RouteAccess.CONTRACT)
+                        .on(RouteWorker.BLOCKS)
+                        .answerLater(format, request -> open(StreamKind.EVENTS, request)),
+                Route.get("/v1/streams/rows")
+                        .id("streamRows")
+                        .summary("Each change of a table as a RowDocument")
+                        .query("from", "contract", "name", "wait")
+                        .access(RouteAccess.CONTRACT)
+                        .on(RouteWorker.BLOCKS)
+                        .answerLater(format, request -> open(StreamKind.ROWS, request)));
+    }
+
+    /** A stream; or with {@code wait=false} one piece as a whole answer, for clients that cannot keep a connection. */
+    private CompletableFuture<? extends GatewayReply> open(StreamKind kind, AuthorizedRequest request) {
+        RequestParameters parameters = request.parameters();
+        boolean staysOpen = staysOpen(parameters);
+        ChainPosition from = startOf(request.head());
+        from.requireOn(ledger);
+        EventStream stream = new EventStream(kind, parameters.find("contract"), parameters.find("name"), from);
+        requireKnownNames(stream);
+        requireKept(kind, from.height());
+        if (staysOpen) {
+            return CompletableFuture.completedFuture(stream);
+        }
+        return feed.nextPiece(stream, from, request).thenApply(this::asWholeAnswer);
+    }
+
+    private static boolean staysOpen(RequestParameters parameters) {
+        return switch (parameters.find("wait").orElse("true")) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw new IllegalArgumentException("wait is true or false");
+        };
+    }
+
+    /** A browser that reconnects repeats its first address and adds {@code Last-Event-ID}, so the header comes first. */
+    private ChainPosition startOf(GatewayRequest head) {
+        return head.headers()
+                .find("last-event-id")
+                .or(() -> head.parameters().find("from"))
+                .map(ChainPosition::parse)
+                .orElseGet(() -> ChainPosition.after(ledger.head()));
+    }
+
+    /** A misspelt name would give a stream that is silent for ever. */
+    private void requireKnownNames(EventStream stream) {
+        if (stream.contract().isEmpty()) {
+            return;
+        }
+        ContractSchema schema = schemas.require(stream.contract().get()).schema();
+        List<String> names = stream.kind() == StreamKind.ROWS
+                ? schema.tables().stream().map(ContractSchema.Table::name).toList()
+                : schema.events().stream().map(RecordType::name).toList();
+        if (stream.name().isPresent() && !names.contains(stream.name().get())) {
+            throw SchemasInForce.unknownName(stream.name().get(), names);
+        }
+    }
+
+    private void requireKept(StreamKind kind, long height) {
+        boolean isKept = kind == StreamKind.ROWS
+                ? ledger.state().changes(height, 1).isPresent()
+                : height >= ledger.chain().firstKept();
+        if (!isKept) {
+            throw MessageCache.pruned(ledger, kind, height);
+        }
+    }
+
+    private HttpAnswer asWholeAnswer(EventFeed.StreamPiece piece) {
+        Duration retry = feed.isFollowedByMore(piece) ? Duration.ZERO : POLL_INTERVAL;
+        String text = piece.text() + "retry: " + retry.toMillis() + "\n\n";
+        return HttpAnswer.ok(MediaTypes.EVENT_STREAM, Bytes.utf8(text));
+    }
+}

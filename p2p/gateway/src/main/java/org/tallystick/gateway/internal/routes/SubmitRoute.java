@@ -1,0 +1,152 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Rejection;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.reply.Documents.Standing;
+import org.tallystick.gateway.internal.reply.Documents.Submission;
+import org.tallystick.gateway.internal.reply.Documents.TransactionDocument;
+import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.schema.FieldType;
+
+/** Hands a signed transaction to the node, and answers when its outcome is known. Thread-safe. */
+public final class SubmitRoute {
+    /** The JSON of a stop or a vote is smaller. */
+    private static final int MAX_URGENT_BYTES = 8 << 10;
+
+    private static final int HEX_DIGITS_PER_BYTE = 2;
+
+    private final Ledger ledger;
+    private final WorkBudgets budgets;
+    private final Readers readers;
+    private final DocumentMaker documents;
+    /**
+     * The requests that wait, by the hash of their transaction with its signatures. A request leaves when it ends, whatever
+     * becomes of its transaction, so there is at most one for each connection.
+     */
+    private final Map<Hash, Waiter> waitersByLeaf = new ConcurrentHashMap<>();
+
+    /** @param headHeight of the last block when the request came; a receipt from up to there shows a replay */
+    private record Waiter(RequestProgress progress, Transaction body, long headHeight) {}
+
+    public SubmitRoute(Ledger ledger, WorkBudgets budgets, Readers readers) {
+        this.ledger = ledger;
+        this.budgets = budgets;
+        this.readers = readers;
+        this.documents = new DocumentMaker(ledger);
+    }
+
+    public Route route() {
+        return Route.post("/v1/transactions")
+                .id("submit")
+                .summary("Submits a signed transaction and waits until it is final; sending it again is harmless")
+                .accepts(Submission.class)
+                .mayAnswer(HttpStatus.ACCEPTED, "The outcome is not known yet")
+                .access(RouteAccess.CLIENT)
+                .mayBeUrgentUpTo(MAX_URGENT_BYTES)
+                .on(RouteWorker.INLINE)
+                .answerLater(AnswerFormat.json(TransactionDocument.class), this::submit);
+    }
+
+    /** The answer for a transaction whose outcome is not known, and which may still become final. */
+    public static HttpAnswer indeterminate(Hash id, String why) {
+        Optional<String> detail = Optional.of(why + "; submit the same transaction again");
+        return HttpAnswer.json(
+                HttpStatus.ACCEPTED, new TransactionDocument(id, Standing.INDETERMINATE, detail, Optional.empty()));
+    }
+
+    private CompletableFuture<HttpAnswer> submit(AuthorizedRequest request) throws MalformedException {
+        EncodedTransaction signed = readSubmission(request);
+        if (request.progress().hadBudget()) {
+            return relay(signed, request);
+        }
+        return readers.isUrgent(signed, request).thenCompose(isUrgent -> {
+            if (!isUrgent) {
+                throw budgets.exhausted();
+            }
+            return relay(signed, request);
+        });
+    }
+
+    /** Puts body and signatures together in the canonical encoding of a signed transaction, and lets the codec check it. */
+    private static EncodedTransaction readSubmission(AuthorizedRequest request) throws MalformedException {
+        Map<String, JsonNode> submission = request.takeJson().object(Set.of("body", "signatures"));
+        SortedMap<PublicKey, Bytes> signatures = new TreeMap<>();
+        for (JsonNode json : submission.get("signatures").list(AccountRecord.MAX_KEYS)) {
+            TransactionSignature witness = (TransactionSignature) JsonValueReader.read(FieldType.Basic.SIGNATURE, json);
+            signatures.put(witness.key(), witness.signature());
+        }
+        int expectedBytes = request.progress().bodySize() / HEX_DIGITS_PER_BYTE;
+        CanonicalWriter encoded = new CanonicalWriter(expectedBytes)
+                .raw(Bytes.fromHex(submission.get("body").text()))
+                .u8(signatures.size());
+        signatures.forEach((key, signature) -> encoded.publicKey(key).raw(signature));
+        return EncodedTransaction.decode(encoded.toBytes());
+    }
+
+    private CompletableFuture<HttpAnswer> relay(EncodedTransaction signed, AuthorizedRequest request) {
+        Hash id = signed.id();
+        Hash leaf = signed.leaf();
+        RequestProgress progress = request.progress();
+        Waiter waiter =
+                new Waiter(progress, signed.transaction().body(), ledger.head().height());
+        if (waitersByLeaf.putIfAbsent(leaf, waiter) != null) {
+            return CompletableFuture.completedFuture(indeterminate(id, "it is pending"));
+        }
+        progress.reply().whenComplete((reply, fault) -> waitersByLeaf.remove(leaf, waiter));
+        progress.setTransaction(id);
+        // The node keeps this callback until the transaction ends, so it refers to nothing but hashes.
+        return ledger.relay(signed.transaction(), request.payer().nameAtNode())
+                .thenApply(result -> answer(id, leaf, result));
+    }
+
+    private HttpAnswer answer(Hash id, Hash leaf, SubmitResult result) {
+        Waiter waiter = waitersByLeaf.get(leaf);
+        if (waiter == null) {
+            throw HttpProblem.clientGone();
+        } else if (result instanceof SubmitResult.Rejected rejected) {
+            Rejection rejection = rejected.rejection();
+            throw new HttpProblem(statusOf(rejection), rejection.reason().name(), rejection.message());
+        } else if (result instanceof SubmitResult.Dropped dropped) {
+            throw new HttpProblem(HttpStatus.CONFLICT, "DROPPED", dropped.reason());
+        } else if (result instanceof SubmitResult.Indeterminate unknown) {
+            return indeterminate(id, unknown.reason());
+        }
+        Receipt receipt = result.receiptOrThrow();
+        waiter.progress().setMadeFinal(receipt.height() > waiter.headHeight());
+        return HttpAnswer.json(HttpStatus.OK, documents.transaction(waiter.body(), receipt, Optional.empty()));
+    }
+
+    private static HttpStatus statusOf(Rejection rejection) {
+        if (rejection.reason() == Rejection.Reason.SEQUENCE_TAKEN) {
+            return HttpStatus.CONFLICT;
+        }
+        return rejection.isTransient() ? HttpStatus.SERVICE_UNAVAILABLE : HttpStatus.UNPROCESSABLE_CONTENT;
+    }
+}

@@ -1,0 +1,177 @@
+package org.tallystick.gateway.internal.shares;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * A thread that serves payers in turn and charges them for its time. Thread-safe.
+ *
+ * <p>It refuses nothing. A connection has one job here at most and cancels it when it ends, so the queue is as bounded as the
+ * connections.
+ *
+ * <p>Some work must be done even for a payer without budget, because a governor may have the address of an attacker: a TLS
+ * handshake, or the check of a signature. Such jobs are <i>unpaid</i>. They get at most every second turn, and each is
+ * followed by a rest in which only paid jobs run. So all unpaid jobs together get a fifth of the thread.
+ */
+public final class FairWorker implements JobQueue {
+    /** The rest after an unpaid job is this many times as long as the job, up to {@link #MAX_REST}. */
+    private static final int REST_FACTOR = 4;
+
+    private static final Duration MAX_REST = Duration.ofMillis(50);
+    /** How much unused time unpaid jobs can catch up on. On a busy machine a timer is later than a short rest is long. */
+    private static final Duration MAX_CREDIT = Duration.ofMillis(100);
+
+    private static final Duration NO_MAX_CHARGE = Duration.ofNanos(Long.MAX_VALUE);
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final Executor thread;
+    private final NodeRuntime runtime;
+    private final WorkBudgets budgets;
+    private final Duration maxCharge;
+
+    // Guarded by this.
+    private final PayerTree<Job<?>> paid = new PayerTree<>();
+    private final PayerTree<Job<?>> unpaid = new PayerTree<>();
+    private long restEndsAtNanos;
+    private boolean lastWasUnpaid;
+    private boolean running;
+    private boolean alarmSet;
+
+    /** Not a record, since the queues tell jobs apart by their identity. */
+    private static final class Job<T> {
+        final GatewayPayer payer;
+        final Supplier<T> work;
+        final CompletableFuture<T> result = new CompletableFuture<>();
+
+        Job(GatewayPayer payer, Supplier<T> work) {
+            this.payer = payer;
+            this.work = work;
+        }
+    }
+
+    /** A worker on a thread of its own, which has the given name. */
+    public FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets) {
+        this(name, runtime, budgets, NO_MAX_CHARGE);
+    }
+
+    /**
+     * A worker for jobs whose cost a client cannot choose, so that the client does not pay for a slow machine.
+     *
+     * @param maxCharge the most that one job counts
+     */
+    public FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge) {
+        this(runtime.serial(name), runtime, budgets, maxCharge);
+    }
+
+    private FairWorker(Executor thread, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge) {
+        this.thread = thread;
+        this.runtime = runtime;
+        this.budgets = budgets;
+        this.maxCharge = maxCharge;
+        this.restEndsAtNanos = runtime.nanoTime();
+    }
+
+    /** A worker that borrows one thread at a time, while it has work. */
+    static FairWorker borrowing(Executor threads, NodeRuntime runtime, WorkBudgets budgets) {
+        return new FairWorker(threads, runtime, budgets, NO_MAX_CHARGE);
+    }
+
+    @Override
+    public synchronized <T> CompletableFuture<T> submit(GatewayPayer payer, Supplier<T> work) {
+        Job<T> job = new Job<>(payer, work);
+        PayerTree<Job<?>> queue = budgets.allows(payer) ? paid : unpaid;
+        queue.put(job, payer, 1);
+        job.result.whenComplete((value, fault) -> removeFrom(queue, job));
+        wake();
+        return job.result;
+    }
+
+    synchronized boolean isIdle() {
+        return !running && paid.isEmpty() && unpaid.isEmpty();
+    }
+
+    private synchronized void removeFrom(PayerTree<Job<?>> queue, Job<?> job) {
+        queue.remove(job);
+    }
+
+    private synchronized void wake() {
+        if (!running) {
+            thread.execute(this::drain);
+            running = true; // only now, as execute fails when memory is short
+        }
+    }
+
+    private void drain() {
+        try {
+            for (Optional<Job<?>> job = nextJob(); job.isPresent(); job = nextJob()) {
+                run(job.get());
+            }
+        } catch (OutOfMemoryError e) { // a query of a contract can take the whole heap for a moment
+            startOver();
+            throw e;
+        }
+    }
+
+    private synchronized void startOver() {
+        running = false;
+        wake();
+    }
+
+    /** The job whose turn it is. When there is none the worker stops, until a new job or the end of the rest wakes it. */
+    private synchronized Optional<Job<?>> nextJob() {
+        long restLeftNanos = restEndsAtNanos - runtime.nanoTime();
+        boolean unpaidMayRun = !unpaid.isEmpty() && restLeftNanos <= 0;
+        boolean paidIsOwedATurn = lastWasUnpaid && !paid.isEmpty();
+        if (unpaidMayRun && !paidIsOwedATurn) {
+            lastWasUnpaid = true;
+            return Optional.of(unpaid.removeInTurn());
+        }
+        lastWasUnpaid = false;
+        if (!paid.isEmpty()) {
+            return Optional.of(paid.removeInTurn());
+        }
+        if (!unpaid.isEmpty() && !alarmSet) {
+            alarmSet = true;
+            runtime.schedule(Duration.ofNanos(restLeftNanos), this::onAlarm);
+        }
+        running = false;
+        return Optional.empty();
+    }
+
+    private synchronized void onAlarm() {
+        alarmSet = false;
+        wake();
+    }
+
+    /** Runs a job on this thread. The budget is read again, since the payer's earlier jobs may have used it up. */
+    private <T> void run(Job<T> job) {
+        boolean hasBudget = budgets.allows(job.payer);
+        long beganAtNanos = runtime.nanoTime();
+        CompletableFuture<T> outcome = CompletableFuture.supplyAsync(job.work, Runnable::run); // catches errors too
+        outcome.whenComplete((value, fault) -> {
+            long spentNanos = Math.min(runtime.nanoTime() - beganAtNanos, maxCharge.toNanos());
+            if (hasBudget) {
+                budgets.charge(job.payer, spentNanos / NANOS_PER_MILLI);
+            } else {
+                restAfter(beganAtNanos, spentNanos);
+            }
+            if (fault == null) {
+                job.result.complete(value);
+            } else {
+                job.result.completeExceptionally(fault);
+            }
+        });
+    }
+
+    /** Starts the rest after an unpaid job. Rests do not add up: the credit is never negative. */
+    private synchronized void restAfter(long beganAtNanos, long spentNanos) {
+        long unusedNanos = Math.max(0, beganAtNanos - restEndsAtNanos);
+        long creditNanos = Math.min(unusedNanos, MAX_CREDIT.toNanos());
+        long restNanos = Math.min(REST_FACTOR * spentNanos, MAX_REST.toNanos());
+        restEndsAtNanos = beganAtNanos + spentNanos + restNanos - creditNanos;
+    }
+}

@@ -1,0 +1,184 @@
+package org.tallystick.gateway.internal.shares;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+
+/**
+ * Items with an amount each, summed by tier, group and client. A branch exists only while it has an item, so the tree is as
+ * bounded as its items. Not thread-safe.
+ *
+ * @param <T> the items
+ */
+public final class PayerTree<T> {
+    private final Branch<T> root = new Branch<>(null, "");
+    private final Map<T, Entry<T>> entries = new HashMap<>();
+
+    /** Where an item is, and its amount. */
+    private record Entry<T>(Branch<T> client, long amount) {}
+
+    /** Children and items are in the order of their arrival. Only the branch of a client has items. */
+    private static final class Branch<T> {
+        final Branch<T> parent; // null for the root
+        final String name;
+        final Map<String, Branch<T>> children = new LinkedHashMap<>();
+        final Set<T> items = new LinkedHashSet<>();
+        long total;
+
+        Branch(Branch<T> parent, String name) {
+            this.parent = parent;
+            this.name = name;
+        }
+
+        boolean isEmpty() {
+            return items.isEmpty() && children.isEmpty();
+        }
+
+        /** Moves the first child to the end of the order, and returns it. */
+        Branch<T> rotate() {
+            Branch<T> first = children.values().iterator().next();
+            children.remove(first.name);
+            children.put(first.name, first);
+            return first;
+        }
+
+        /** The child with the largest total, and of equal ones the oldest; null if there is none. */
+        Branch<T> largestChild() {
+            Branch<T> largest = null;
+            for (Branch<T> child : children.values()) {
+                if (largest == null || child.total > largest.total) {
+                    largest = child;
+                }
+            }
+            return largest;
+        }
+
+        T oldestOfLargest() {
+            return items.isEmpty()
+                    ? largestChild().oldestOfLargest()
+                    : items.iterator().next();
+        }
+    }
+
+    /** The names of the branches from the root to a client. */
+    private static List<String> namesOf(GatewayPayer payer) {
+        List<String> names = new ArrayList<>(payer.path());
+        names.add(0, payer.tier().name());
+        return names;
+    }
+
+    /** Adds an item, or moves it; either way it becomes the newest of its client. */
+    public void put(T item, GatewayPayer payer, long amount) {
+        remove(item);
+        Branch<T> branch = root;
+        root.total += amount;
+        for (String name : namesOf(payer)) {
+            Branch<T> parent = branch;
+            branch = parent.children.computeIfAbsent(name, absent -> new Branch<>(parent, name));
+            branch.total += amount;
+        }
+        branch.items.add(item);
+        entries.put(item, new Entry<>(branch, amount));
+    }
+
+    /** Does nothing if the item is absent. */
+    public void remove(T item) {
+        Entry<T> entry = entries.remove(item);
+        if (entry == null) {
+            return;
+        }
+        entry.client().items.remove(item);
+        for (Branch<T> branch = entry.client(); branch != null; branch = branch.parent) {
+            branch.total -= entry.amount();
+            if (branch != root && branch.isEmpty()) {
+                branch.parent.children.remove(branch.name);
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    long total() {
+        return root.total;
+    }
+
+    long total(Tier tier) {
+        Branch<T> branch = root.children.get(tier.name());
+        return branch == null ? 0 : branch.total;
+    }
+
+    /** The total of one of a tier's widest groups. */
+    long total(Tier tier, String group) {
+        return branchOf(tier, group).map(branch -> branch.total).orElse(0L);
+    }
+
+    private Optional<Branch<T>> branchOf(Tier tier, String group) {
+        return Optional.ofNullable(root.children.get(tier.name())).map(branch -> branch.children.get(group));
+    }
+
+    /** The totals of a payer's tier, of its groups, and last its own. */
+    public List<Long> totalsOf(GatewayPayer payer) {
+        List<Long> totals = new ArrayList<>();
+        Branch<T> branch = root;
+        for (String name : namesOf(payer)) {
+            branch = branch == null ? null : branch.children.get(name);
+            totals.add(branch == null ? 0 : branch.total);
+        }
+        return totals;
+    }
+
+    /** The total of one client, without its neighbours. */
+    long totalOfClient(GatewayPayer payer) {
+        List<Long> totals = totalsOf(payer);
+        return totals.get(totals.size() - 1);
+    }
+
+    /** The oldest item of the largest client in the largest group of the largest tier. The tree must not be empty. */
+    public T oldestOfLargest() {
+        return root.oldestOfLargest();
+    }
+
+    /** The same within one of a tier's widest groups, which must have an item. */
+    T oldestOfLargest(Tier tier, String group) {
+        return branchOf(tier, group).orElseThrow().oldestOfLargest();
+    }
+
+    /**
+     * The item that must give way if a payer is to have a further amount: one of a tier, group or client that has more than
+     * the payer's own would have then. Empty if the payer would be the largest on every level.
+     */
+    Optional<T> yieldingTo(GatewayPayer payer, long amount) {
+        Branch<T> branch = root;
+        for (String name : namesOf(payer)) {
+            Branch<T> own = branch.children.get(name);
+            Branch<T> largest = branch.largestChild();
+            long ownTotalAfterwards = (own == null ? 0 : own.total) + amount;
+            if (largest != null && largest.total > ownTotalAfterwards) {
+                return Optional.of(largest.oldestOfLargest());
+            } else if (own == null) {
+                break;
+            }
+            branch = own;
+        }
+        return Optional.empty();
+    }
+
+    /** Removes the next item by round robin on every level. The tree must not be empty. */
+    T removeInTurn() {
+        Branch<T> branch = root;
+        while (branch.items.isEmpty()) {
+            branch = branch.rotate();
+        }
+        T item = branch.items.iterator().next();
+        remove(item);
+        return item;
+    }
+}

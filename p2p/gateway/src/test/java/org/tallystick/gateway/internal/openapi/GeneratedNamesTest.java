@@ -1,0 +1,33 @@
+package org.tallystick.gateway.internal.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GeneratedNamesTest {
+    @Test
+    void namesThatDifferOnlyInCaseOrPunctuationGetNumbers() {
+        GeneratedNames types = GeneratedNames.ofTypes();
+        assertThat(types.take(GeneratedNames.joined("car-park Fee"), "Record")).isEqualTo("CarParkFeeRecord");
+        assertThat(types.take(GeneratedNames.joined("car Park<Fee>"), "Record")).isEqualTo("CarParkFee2Record");
+        assertThat(types.take("CarParkFEE", "Record")).isEqualTo("CarParkFEE3Record");
+    }
+
+    @Test
+    void anOperationKeepsClearOfTheMethodsMadeForAnother() {
+        GeneratedNames operations = GeneratedNames.ofOperations();
+        assertThat(operations.take("queryFindRaw", "")).isEqualTo("queryFindRaw");
+        assertThat(operations.take("queryFind", "")).isEqualTo("queryFind2");
+    }
+
+    @Test
+    void membersThatWouldClashCannotBeFields() {
+        assertThat(GeneratedNames.canBeFields(List.of("number", "type", "settings")))
+                .isTrue();
+        assertThat(List.of(List.of("_type", "type"), List.of("url", "uRL"), List.of("setName", "name")))
+                .noneMatch(GeneratedNames::canBeFields);
+        assertThat(List.of("java", "equals", "toIndentedString"))
+                .noneMatch(name -> GeneratedNames.canBeFields(List.of(name)));
+    }
+}

@@ -1,0 +1,100 @@
+package org.tallystick.gateway.internal.shares;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.gateway.internal.shares.PayerTreeTest.address;
+import static org.tallystick.gateway.internal.shares.PayerTreeTest.member;
+
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.GatewayLimits;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+
+class GatewayPlacesTest {
+    private static final GatewayPayer SHARED = address("192.0.2.1");
+
+    private long now;
+    private final GatewayPlaces places = new GatewayPlaces(new GatewayLimits(20, 1, Duration.ofSeconds(1)), () -> now);
+
+    private GatewayPlaces.Lease open(Channel channel, GatewayPayer address) {
+        GatewayPlaces.Lease lease = places.open(address, channel::close);
+        channel.closeFuture().addListener(closed -> lease.end());
+        return lease;
+    }
+
+    @Test
+    void aConnectionThatIsSigningInOutlastsAFloodFromItsOwnAddress() {
+        Channel governor = new EmbeddedChannel();
+        open(governor, SHARED);
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), SHARED).settle();
+        }
+        assertThat(governor.isOpen()).isTrue();
+    }
+
+    @Test
+    void newConnectionsAndPromptAnswersCanTakeMostOfTheAnonymousShare() {
+        for (int i = 0; i < 20; i++) {
+            open(new EmbeddedChannel(), address((1 + i) + ".0.0.1")).settle();
+        }
+        Channel probe = new EmbeddedChannel();
+        open(probe, SHARED).admit(SHARED);
+        for (int i = 0; i < 15; i++) {
+            open(new EmbeddedChannel(), SHARED);
+        }
+        assertThat(probe.isOpen()).isTrue();
+    }
+
+    @Test
+    void aFloodOfNewConnectionsDisplacesNeitherMembersNorOtherNetworks() {
+        Channel ofMember = new EmbeddedChannel();
+        Channel ofStranger = new EmbeddedChannel();
+        open(ofMember, SHARED).moveTo(member("assen", 1));
+        open(ofStranger, address("198.51.100.1")).settle();
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), address((1 + i) + ".0.0.1"));
+        }
+        assertThat(ofMember.isOpen()).isTrue();
+        assertThat(ofStranger.isOpen()).isTrue();
+        assertThat(places.warnings()).hasSize(1);
+        now += TimeUnit.MINUTES.toNanos(1);
+        assertThat(places.warnings()).isEmpty();
+    }
+
+    @Test
+    void aMembersConnectionKeepsItsPlaceWhileItsNextRequestIsJudgedAndNoLonger() {
+        Channel channel = new EmbeddedChannel();
+        GatewayPlaces.Lease lease = open(channel, SHARED);
+        lease.moveTo(member("assen", 1));
+
+        lease.arriveFrom(SHARED);
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), SHARED);
+        }
+        assertThat(channel.isOpen()).isTrue();
+
+        lease.settle();
+        for (int i = 0; i < 100; i++) {
+            open(new EmbeddedChannel(), SHARED).settle();
+        }
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aLeaseTakesNothingAfterItsChannelHasClosed() {
+        Channel channel = new EmbeddedChannel();
+        GatewayPlaces.Lease lease = open(channel, SHARED);
+        lease.holdStream();
+        lease.holdBytes(1 << 20);
+        channel.close();
+        lease.moveTo(member("assen", 1));
+        assertThatThrownBy(lease::holdStream).isInstanceOf(HttpProblem.class);
+        assertThatThrownBy(() -> lease.holdBytes(1 << 20)).isInstanceOf(HttpProblem.class);
+        assertThat(places.metrics())
+                .filteredOn(series -> series.family().endsWith("places"))
+                .allMatch(series -> series.value() == 0);
+    }
+}

@@ -1,0 +1,111 @@
+package org.tallystick.gateway.internal.shares;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.gateway.internal.shares.PayerTreeTest.address;
+import static org.tallystick.gateway.internal.shares.PayerTreeTest.member;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class WorkBudgetsTest {
+    private static final int STEP_MILLIS = 10;
+
+    private long now;
+    private int turn;
+    private final WorkBudgets budgets = new WorkBudgets(100, () -> now);
+
+    /** Clients take turns at 10 ms of work whenever they may. Returns their milliseconds a second once their savings are gone. */
+    private double sustained(IntFunction<GatewayPayer> clientInTurn) {
+        run(clientInTurn, 100);
+        return run(clientInTurn, 50) / 50.0;
+    }
+
+    private long run(IntFunction<GatewayPayer> clientInTurn, int seconds) {
+        long worked = 0;
+        for (int step = 0; step < seconds * 1_000 / STEP_MILLIS; step++) {
+            now += TimeUnit.MILLISECONDS.toNanos(STEP_MILLIS);
+            GatewayPayer client = clientInTurn.apply(turn++);
+            if (budgets.allows(client)) {
+                budgets.charge(client, STEP_MILLIS);
+                worked += STEP_MILLIS;
+            }
+        }
+        return worked;
+    }
+
+    @Test
+    void aClientAloneGetsItsAllowance() {
+        assertThat(sustained(turn -> address("192.0.2.1"))).isBetween(95.0, 105.0);
+    }
+
+    @Test
+    void aFreshIpv6PrefixForEachRequestGainsLittleAndLocksNoOtherSiteOut() {
+        assertThat(sustained(turn -> address("2001:db8:1:" + Integer.toHexString(turn) + "::1")))
+                .isLessThan(140);
+        assertThat(budgets.allows(address("2001:db8:2::1"))).isTrue();
+    }
+
+    @Test
+    void heavyNeighboursDoNotLockALightClientOut() {
+        sustained(turn -> address("192.0.2." + turn % 50));
+        assertThat(budgets.allows(address("192.0.2.200"))).isTrue();
+    }
+
+    @Test
+    void allAnonymousClientsTogetherAreBoundedAndLeaveMembersAlone() {
+        assertThat(sustained(turn -> address((1 + turn % 100) + "." + turn / 100 % 250 + ".0.1")))
+                .isLessThan(210);
+        assertThat(budgets.allows(member("assen", 1))).isTrue();
+    }
+
+    @Test
+    void moreAccountsGiveAnOrganisationLittleMore() {
+        List<GatewayPayer> accounts =
+                IntStream.range(0, 100).mapToObj(i -> member("delft", i)).toList();
+        assertThat(sustained(turn -> accounts.get(turn % accounts.size()))).isBetween(140.0, 160.0);
+        assertThat(budgets.allows(member("assen", 200))).isTrue();
+    }
+
+    @Test
+    void oneVerySlowRequestStopsOnlyItsClientAndNotForLong() {
+        budgets.charge(address("192.0.2.1"), 3_600_000);
+        assertThat(budgets.allows(address("192.0.2.1"))).isFalse();
+        assertThat(budgets.allows(address("192.0.2.2"))).isTrue();
+        now += TimeUnit.SECONDS.toNanos(35);
+        assertThat(budgets.allows(address("192.0.2.1"))).isTrue();
+    }
+
+    /** The part of one thread that fresh clients get when each asks for a list that runs into its limit of 5 s. */
+    private double shareOfSlowLists(IntFunction<GatewayPayer> freshClient) {
+        int rounds = 1_000;
+        int served = 0;
+        for (int round = 0; round < rounds; round++) {
+            GatewayPayer client = freshClient.apply(round);
+            boolean allowed = budgets.allows(client);
+            now += TimeUnit.SECONDS.toNanos(5);
+            if (allowed) {
+                budgets.charge(client, 5_000);
+                served++;
+            }
+        }
+        return (double) served / rounds;
+    }
+
+    @Test
+    void slowRequestsOfFreshClientsDoNotKeepAThreadBusyForOneSiteOrOrganisation() {
+        assertThat(shareOfSlowLists(round -> address("2001:db8:1:" + Integer.toHexString(round) + "::1")))
+                .isLessThan(0.55);
+        assertThat(shareOfSlowLists(round -> member("delft", round % 250))).isLessThan(0.85);
+    }
+
+    @Test
+    void refusalsBeyondTheBudgetDoNotDriveUpTheGroups() {
+        for (int i = 0; i < 100_000; i++) {
+            budgets.chargeWithinBudget(address("192.0.2.1"), 1);
+        }
+        assertThat(budgets.allows(address("192.0.2.2"))).isTrue();
+    }
+}
