@@ -1,0 +1,216 @@
+package org.tallystick.gateway.internal.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.NetUtil;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.GatewayLimits;
+import org.tallystick.gateway.internal.ManualRuntime;
+import org.tallystick.gateway.internal.TestRequests;
+import org.tallystick.gateway.internal.access.AccessScope;
+import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.Route;
+import org.tallystick.gateway.internal.routes.RouteAccess;
+import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteTable;
+import org.tallystick.gateway.internal.routes.RouteWorker;
+import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.model.Hash;
+
+/** One connection with its whole pipeline, on a channel without a socket and with a clock that the test moves. */
+class HttpConnectionTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration MOMENT = Duration.ofMillis(1);
+    private static final int MAX_TRANSACTION_BYTES = 10_000;
+
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final WorkBudgets budgets = new WorkBudgets(100, runtime::nanoTime);
+    private final GatewayPlaces places = new GatewayPlaces(GatewayLimits.DEFAULT, runtime::nanoTime);
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final HttpConnection connection = new ConnectionPipeline(services(), Optional.empty(), runtime)
+            .attach(channel, NetUtil.createInetAddressFromIpAddressString("192.0.2.1"));
+
+    /** No test signs in or opens a stream, so the connection needs neither a ledger nor a feed. */
+    private ConnectionServices services() {
+        RouteTable table = new RouteTable(routes(), new PageFiles(Optional.empty()));
+        Readers readers = new Readers(/* ledger= */ null, Set.of(), Set.of(AccessScope.CLIENT), runtime, budgets);
+        CorsPolicy cors = new CorsPolicy(Set.of());
+        return new ConnectionServices(
+                new HeadReader(
+                        new GatewayAddresses(List.of(TestRequests.GATEWAY)), cors, new TrustedProxies(List.of())),
+                cors,
+                new SizeLimits(() -> MAX_TRANSACTION_BYTES, false),
+                new GatewayTimeouts(TIMEOUT),
+                places,
+                budgets,
+                new Dispatcher(table, readers, budgets, () -> 0, runtime),
+                /* feed= */ null,
+                runtime::nanoTime);
+    }
+
+    private static List<Route> routes() {
+        AnswerFormat json = new AnswerFormat(MediaTypes.JSON, Object.class);
+        return List.of(
+                open(Route.get("/health")).access(RouteAccess.PUBLIC).answerJson(Object.class, request -> "well"),
+                open(Route.post("/size")).answerJson(Object.class, request -> request.takeBody().length),
+                open(Route.get("/hang")).answerLater(json, request -> new CompletableFuture<>()),
+                open(Route.get("/pending")).answerLater(json, request -> {
+                    request.progress().setTransaction(Hash.ZERO);
+                    return new CompletableFuture<>();
+                }));
+    }
+
+    private static Route.RouteBuilder open(Route.RouteBuilder route) {
+        return route.id("test").access(RouteAccess.CLIENT).on(RouteWorker.INLINE);
+    }
+
+    @AfterEach
+    void closeChannel() {
+        channel.finishAndReleaseAll();
+    }
+
+    private static String head(String methodAndTarget, String... headers) {
+        String more = Stream.of(headers).map(header -> header + "\r\n").collect(Collectors.joining());
+        return methodAndTarget + " HTTP/1.1\r\nHost: ledger.example\r\nContent-Type: application/json\r\n" + more
+                + "\r\n";
+    }
+
+    /** Sends bytes, and returns what the gateway writes without time passing. */
+    private String send(String text) {
+        channel.writeInbound(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
+        return received();
+    }
+
+    /** Lets time pass, and returns what the gateway then writes. */
+    private String after(Duration time) {
+        runtime.advance(time);
+        connection.tick();
+        return received();
+    }
+
+    private String received() {
+        channel.runPendingTasks();
+        runtime.runTasks();
+        channel.runPendingTasks();
+        StringBuilder text = new StringBuilder();
+        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+            text.append(part.toString(StandardCharsets.UTF_8));
+            part.release();
+        }
+        return text.toString();
+    }
+
+    private long placesInUse(String resource) {
+        return places.metrics().stream()
+                .filter(series ->
+                        series.family().endsWith("_places") && series.labels().containsValue(resource))
+                .mapToLong(series -> (long) series.value())
+                .sum();
+    }
+
+    @Test
+    void aConnectionServesRequestsInTurnAndClosesWhenIdleForThreeTimeouts() {
+        assertThat(send(head("GET /health"))).startsWith("HTTP/1.1 200").contains("keep-alive: timeout=20");
+        assertThat(send(head("POST /size", "Content-Length: 3") + "123")).endsWith("\r\n\r\n3");
+
+        after(TIMEOUT.multipliedBy(3).minus(MOMENT));
+        assertThat(channel.isOpen()).isTrue();
+        after(MOMENT);
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(placesInUse("connections")).isZero();
+    }
+
+    @Test
+    void aRequestThatStaysHalfSentIsRefusedAndItsClientHasASecondToReadThat() {
+        send(head("POST /size", "Content-Length: 3") + "1");
+
+        assertThat(after(TIMEOUT.minus(MOMENT))).isEmpty();
+        assertThat(after(MOMENT)).startsWith("HTTP/1.1 408").contains("connection: close");
+        assertThat(channel.isOpen()).isTrue();
+        after(SECOND);
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aHandlerThatDoesNotAnswerGivesATimeout() {
+        send(head("GET /hang"));
+
+        assertThat(after(TIMEOUT.minus(MOMENT))).isEmpty();
+        assertThat(after(MOMENT)).startsWith("HTTP/1.1 504");
+    }
+
+    @Test
+    void aTransactionHasThreeTimeoutsAndIsThenIndeterminateNotFailed() {
+        send(head("GET /pending"));
+
+        assertThat(after(TIMEOUT.multipliedBy(3).minus(MOMENT))).isEmpty();
+        assertThat(after(MOMENT)).startsWith("HTTP/1.1 202").contains("INDETERMINATE", Hash.ZERO.toHex());
+    }
+
+    @Test
+    void anAdmittedClientIsAskedForItsBody() {
+        assertThat(send(head("POST /size", "Content-Length: 2", "Expect: 100-continue")))
+                .startsWith("HTTP/1.1 100");
+        assertThat(send("12")).startsWith("HTTP/1.1 200").endsWith("2");
+    }
+
+    @Test
+    void aLargeBodyHoldsMemoryUntilItsClientHangsUp() {
+        send(head("POST /size", "Content-Length: 30000"));
+        send("x".repeat(20_000));
+        assertThat(placesInUse("bytes")).isEqualTo(20_000);
+
+        channel.close();
+
+        assertThat(placesInUse("bytes")).isZero();
+    }
+
+    @Test
+    void onlyAPostHasABody() {
+        assertThat(send(head("GET /health", "Content-Length: 1") + "x")).startsWith("HTTP/1.1 400");
+    }
+
+    @Test
+    void aClientThatPipelinesGetsOnlyItsFirstAnswer() {
+        assertThat(send(head("GET /health") + head("GET /health")))
+                .containsOnlyOnce("HTTP/1.1")
+                .contains("connection: close");
+    }
+
+    @Test
+    void aRefusedClientThatGoesOnSendingIsNoLongerRead() {
+        assertThat(send(head("POST /size", "Content-Length: 9999999"))).startsWith("HTTP/1.1 413");
+        assertThat(channel.config().isAutoRead()).isTrue();
+
+        send("x".repeat(200_000));
+
+        assertThat(channel.config().isAutoRead()).isFalse();
+    }
+
+    @Test
+    void aClientWithoutBudgetGetsItsFirstProbeAtOnceAndAllElseASecondLate() {
+        budgets.charge(TestRequests.CLIENT, Double.MAX_VALUE);
+
+        assertThat(send(head("GET /health"))).startsWith("HTTP/1.1 200");
+        assertThat(send(head("GET /health"))).isEmpty();
+        assertThat(after(SECOND)).startsWith("HTTP/1.1 200");
+        assertThat(send(head("GET /hang"))).isEmpty();
+        assertThat(after(SECOND)).startsWith("HTTP/1.1 429").contains("retry-after: 1");
+    }
+}

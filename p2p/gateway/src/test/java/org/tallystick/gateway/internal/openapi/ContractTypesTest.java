@@ -1,0 +1,97 @@
+package org.tallystick.gateway.internal.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxItems;
+
+class ContractTypesTest {
+    private final SchemaComponents components = new SchemaComponents();
+    private final ContractTypes types = new ContractTypes("car-park", components, GeneratedNames.ofTypes());
+
+    public enum Zone {
+        NORTH,
+        North
+    }
+
+    public sealed interface Payment {}
+
+    public record Cash(long cents) implements Payment {}
+
+    public record Voucher(Optional<Hash> code) implements Payment {}
+
+    public sealed interface Vehicle {}
+
+    /** Generators confuse its field with {@code _type}. */
+    public record Van(int type) implements Vehicle {}
+
+    public record Moped() implements Vehicle {}
+
+    public record Link(int url, int uRL) {}
+
+    public record Park(
+            Zone zone,
+            Payment payment,
+            Vehicle vehicle,
+            Link link,
+            @MaxItems(2) List<Optional<Integer>> bays) implements Call<Void> {}
+
+    public static final class Parking extends RecordContract {
+        Parking() {
+            super("car-park", 1);
+            act(Park.class, (park, context) -> {});
+        }
+    }
+
+    @BeforeEach
+    void describeTheCall() {
+        types.schemaOf(new Parking().codec().schema().calls().get(0).type());
+    }
+
+    private String schemaNamed(String name) {
+        return JsonText.compact(components.byName().get(name)).replace('"', '\'');
+    }
+
+    @Test
+    void aTypeIsNamedAfterItsContractAndItsKind() {
+        assertThat(components.byName())
+                .containsOnlyKeys(
+                        "CarParkParkRecord",
+                        "CarParkZoneChoice",
+                        "CarParkCashOrVoucherVariant",
+                        "CarParkCashOption",
+                        "CarParkVoucherOption");
+    }
+
+    @Test
+    void anOptionRequiresItsNameButNoOptionalField() {
+        assertThat(schemaNamed("CarParkVoucherOption"))
+                .contains("'_type':{'type':'string','enum':['Voucher']}", "'code':")
+                .endsWith("'required':['_type']}");
+    }
+
+    @Test
+    void membersThatWouldClashInAClassMakeAPlainObject() {
+        assertThat(schemaNamed("CarParkParkRecord"))
+                .contains("'link':{'type':'object','description':'A plain object: Link with url, uRL'}")
+                .contains("Van with _type, type");
+    }
+
+    @Test
+    void constantsThatDifferOnlyInCaseGetDistinctNames() {
+        assertThat(schemaNamed("CarParkZoneChoice")).contains("'x-enum-varnames':['NORTH','NORTH2']");
+    }
+
+    @Test
+    void anOptionalItemOfAListMayBeNull() {
+        assertThat(schemaNamed("CarParkParkRecord"))
+                .contains("'maxItems':2,'items':{'oneOf':[{'type':'integer','format':'int32'},{'type':'null'}]}");
+    }
+}

@@ -1,0 +1,74 @@
+package org.tallystick.gateway.internal.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.URL;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.ManualRuntime;
+import org.tallystick.gateway.internal.TestRequests;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.projection.Town;
+
+class ApplicationRouteTest {
+    private static final Duration LONGEST_CALL = Duration.ofMinutes(1);
+    /** An address may have 12 MiB under way, so three of these. */
+    private static final int LARGE_BODY_BYTES = 4 << 20;
+
+    private final ManualRuntime runtime = new ManualRuntime();
+    private final Route route = new ApplicationRoute(new FaultyApplication(), runtime, LONGEST_CALL).route();
+
+    /** Throws for the operation "fail", and never answers any other. */
+    private static final class FaultyApplication implements WebApplication {
+        @Override
+        public Map<String, URL> files() {
+            return Map.of();
+        }
+
+        @Override
+        public CompletableFuture<Bytes> call(String operation, AccountId caller, Bytes json) {
+            if (operation.equals("fail")) {
+                throw new IllegalArgumentException("made for the test");
+            }
+            return new CompletableFuture<>();
+        }
+    }
+
+    private CompletableFuture<?> callWithLargeBody(String operation) throws Exception {
+        GatewayRequest head = TestRequests.head("POST", "/app/" + operation, Map.of("content-type", "application/json"))
+                .withPathParameters(Map.of("operation", operation));
+        RequestProgress progress = new RequestProgress(head.address());
+        progress.setBodySize(LARGE_BODY_BYTES);
+        progress.setBody(new byte[0]);
+        return route.handler()
+                .handle(new AuthorizedRequest(head, Optional.of(Town.id(Town.FAMILY)), head.address(), progress));
+    }
+
+    @Test
+    void callsThatTheApplicationLosesGiveTheirRoomBackInTheEnd() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            callWithLargeBody("lose");
+        }
+        assertThatThrownBy(() -> callWithLargeBody("lose")).hasMessageContaining("share of calls");
+
+        runtime.advance(LONGEST_CALL);
+
+        assertThat(callWithLargeBody("lose")).isNotDone();
+    }
+
+    @Test
+    void aCallThatThrowsGivesItsRoomBackAtOnce() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            assertThat(TestRequests.outcome(callWithLargeBody("fail"))).isEqualTo("400 MALFORMED");
+        }
+    }
+}
