@@ -13,6 +13,11 @@ public final class MadeUpBank {
     private static final Pattern TRANSFER =
             Pattern.compile("<EndToEndId>(.*?)<.*?\"EUR\">(.*?)<.*?<IBAN>(.*?)<", Pattern.DOTALL);
 
+    // The groups of that pattern
+    private static final int REFERENCE = 1;
+    private static final int EUROS = 2;
+    private static final int IBAN = 3;
+
     /** Cents by IBAN. */
     final Map<String, Long> received = new HashMap<>();
 
@@ -32,11 +37,13 @@ public final class MadeUpBank {
         StringBuilder entries = new StringBuilder();
         TRANSFER.matcher(file).results().forEach(transfer -> {
             entries.append(entry(transfer, "DBIT", ""));
-            if (closed.contains(transfer.group(3))) {
+            if (closed.contains(transfer.group(IBAN))) {
                 entries.append(entry(transfer, "CRDT", "<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>"));
             } else {
                 received.merge(
-                        transfer.group(3), Long.parseLong(transfer.group(2).replace(".", "")), Long::sum);
+                        transfer.group(IBAN),
+                        Long.parseLong(transfer.group(EUROS).replace(".", "")),
+                        Long::sum);
             }
         });
         return """
@@ -51,6 +58,6 @@ public final class MadeUpBank {
         return """
     <Ntry><Amt Ccy="EUR">%s</Amt><CdtDbtInd>%s</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts><BkTxCd/>
     <NtryDtls><TxDtls><Refs><EndToEndId>%s</EndToEndId></Refs>%s</TxDtls></NtryDtls></Ntry>
-    """.formatted(transfer.group(2), direction, transfer.group(1), more);
+    """.formatted(transfer.group(EUROS), direction, transfer.group(REFERENCE), more);
     }
 }

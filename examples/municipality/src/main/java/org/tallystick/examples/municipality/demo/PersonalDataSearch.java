@@ -18,8 +18,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
-/** Counts where any of many texts, each of at least eight bytes, stands in what the organisations keep. Not thread-safe. */
+/**
+ * Counts where any of many texts, each of at least eight bytes, stands in what the organisations keep. Not thread-safe.
+ *
+ * <p>It reads the data once, and looks up the last eight bytes at each position among the endings of the texts. A table
+ * of bits rules out nearly all positions before that lookup.
+ */
 final class PersonalDataSearch {
+    private static final int SLOT_BITS = 20;
+
+    /** 2^64 divided by the golden ratio. Multiplying by it spreads similar numbers over the highest bits. */
+    private static final long FIBONACCI_MULTIPLIER = 0x9e3779b97f4a7c15L;
+
     private final Map<Long, List<Bytes>> byEnding = new HashMap<>();
     private final BitSet possible = new BitSet();
     private long found;
@@ -33,17 +43,20 @@ final class PersonalDataSearch {
     }
 
     private static int slot(long window) {
-        return (int) ((window * 0x9e3779b97f4a7c15L) >>> 44);
+        return (int) ((window * FIBONACCI_MULTIPLIER) >>> (Long.SIZE - SLOT_BITS));
     }
 
     /** Gives the number of findings so far. */
     long search(Bytes data) {
         long window = 0;
         for (int end = 1; end <= data.size(); end++) {
-            window = (window << 8) | (data.get(end - 1) & 0xff);
+            window = (window << Byte.SIZE) | (data.get(end - 1) & 0xff);
             if (possible.get(slot(window))) {
                 for (Bytes text : byEnding.getOrDefault(window, List.of())) {
-                    found += end >= text.size() && data.hasAt(end - text.size(), text) ? 1 : 0;
+                    int start = end - text.size();
+                    if (start >= 0 && data.hasAt(start, text)) {
+                        found++;
+                    }
                 }
             }
         }

@@ -11,7 +11,9 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** What the people of the story saw happen, in cents. It decides by itself what must succeed and what must fail. Thread-safe. */
 final class SecondBooks {
+    /** Cents that were paid although they should have been refused. */
     final AtomicLong overspent = new AtomicLong();
+
     final AtomicLong wrongRefusals = new AtomicLong();
     final AtomicLong payments = new AtomicLong();
     final Map<String, Long> totals = new ConcurrentHashMap<>();
@@ -39,12 +41,17 @@ final class SecondBooks {
     /** A payment, or with negative units a refund. */
     synchronized void book(Purse purse, String iban, long units) {
         purse.left -= units;
-        overspent.addAndGet(cents(purse, Math.max(0, Math.min(units, -purse.left))));
-        totals.merge(units > 0 ? "paid" : "refunded", Math.abs(cents(purse, units)), Long::sum);
+        boolean isPayment = units > 0;
+        if (isPayment) {
+            payments.incrementAndGet();
+            long overdraft = Math.max(0, -purse.left);
+            overspent.addAndGet(cents(purse, Math.min(units, overdraft)));
+        }
+        totals.merge(isPayment ? "paid" : "refunded", Math.abs(cents(purse, units)), Long::sum);
         earned.merge(iban, cents(purse, units), Long::sum);
-        payments.addAndGet(units > 0 ? 1 : 0);
     }
 
+    /** Runs an attempt, and notes a difference if it is refused. */
     void mustWork(Runnable attempt) {
         try {
             attempt.run();
@@ -54,6 +61,7 @@ final class SecondBooks {
         }
     }
 
+    /** Runs an attempt to pay some units, and notes a difference unless it is refused with this very reason. */
     void mustFail(String reason, Purse purse, long units, Runnable attempt) {
         mustWork(() -> {
             try {

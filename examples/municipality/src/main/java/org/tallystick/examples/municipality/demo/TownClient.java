@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -34,6 +35,16 @@ import tools.jackson.databind.JsonNode;
 final class TownClient {
     static final ContractCodec RECORDS = new Entitlement().codec();
     private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(70);
+    private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
+    private static final Duration TOKEN_RENEWAL_MARGIN = Duration.ofMinutes(1);
+
+    /** The HTTP status with which the application rejects an operation. */
+    private static final int UNPROCESSABLE_CONTENT = 422;
+
+    /** The HTTP statuses that mean: pending, behind, over budget, busy, and timed out. */
+    private static final Set<Integer> WORTH_RETRYING = Set.of(202, 409, 429, 503, 504);
 
     final AccountId account;
     private final MadeUpTown town;
@@ -52,13 +63,13 @@ final class TownClient {
 
     /** Asks again and again until there is a value, for three minutes. */
     static <T> T until(String what, Supplier<Optional<T>> attempt) {
-        for (long end = System.nanoTime() + PATIENCE.toNanos();
-                end - System.nanoTime() > 0;
-                LockSupport.parkNanos(250_000_000)) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (deadline - System.nanoTime() > 0) {
             Optional<T> value = attempt.get();
             if (value.isPresent()) {
                 return value.get();
             }
+            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
         }
         throw new IllegalStateException("waited in vain for " + what);
     }
@@ -100,9 +111,9 @@ final class TownClient {
     }
 
     private synchronized String token() {
-        if (statement == null || statement.until().isBefore(town.now().plusSeconds(60))) {
+        if (statement == null || statement.until().isBefore(town.now().plus(TOKEN_RENEWAL_MARGIN))) {
             statement = ReaderStatement.sign(
-                    town.ledger().chainId(), address, account, town.now().plusSeconds(300), key);
+                    town.ledger().chainId(), address, account, town.now().plus(TOKEN_LIFETIME), key);
         }
         return statement.token();
     }
@@ -117,10 +128,11 @@ final class TownClient {
         });
     }
 
+    /** One request: a POST if it has JSON, else a GET. Empty if it should be repeated. */
     private Optional<String> once(String path, Object json) throws IOException {
         HttpURLConnection http =
                 (HttpURLConnection) address.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
-        http.setReadTimeout(70_000);
+        http.setReadTimeout((int) READ_TIMEOUT.toMillis());
         http.setRequestProperty("authorization", "Bearer " + token());
         if (json != null) {
             http.setRequestProperty("content-type", "application/json");
@@ -128,15 +140,20 @@ final class TownClient {
             http.getOutputStream().write(TownJson.MAPPER.writeValueAsBytes(json));
         }
         int status = http.getResponseCode();
-        try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
+        try (InputStream in =
+                status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            if (status == 422) {
+            if (status == HttpURLConnection.HTTP_OK) {
+                return Optional.of(text);
+            }
+            if (status == UNPROCESSABLE_CONTENT) {
                 throw new OperationRejectedException(
                         TownJson.MAPPER.readTree(text).get("reason").asString());
-            } else if (!List.of(200, 202, 409, 429, 503, 504).contains(status)) {
+            }
+            if (!WORTH_RETRYING.contains(status)) {
                 throw new IllegalStateException(path + ": " + text);
             }
-            return Optional.of(text).filter(any -> status == 200);
+            return Optional.empty();
         }
     }
 }
