@@ -2,7 +2,7 @@
 // Ids are hexadecimal, and times are in ISO 8601. An amount counts the units of its scheme: cents or visits.
 
 /** What `el` accepts as a child: text, a node or a list of these. `false`, `null` and `undefined` show nothing. */
-export type Content = string | number | Node | false | null | undefined | void | Content[];
+export type Content = import('../parts.js').Child;
 
 /** Anything that was thrown or refused. A `LedgerError` is one. */
 export interface Problem {

@@ -1,4 +1,5 @@
 // Checks one line of a journal against the proof of its transaction, and a payment against the holder's signature.
+/** @import { ProvenTransaction } from '../../tallystick.js' */
 /** @import { JournalLine } from '../types.js' */
 /** @import { Journal } from './journal.js' */
 import { session } from '../../parts.js';
@@ -7,8 +8,6 @@ import { formatUnits } from '../shared/amounts.js';
 import { town } from '../shared/state.js';
 import { t } from '../texts/texts.js';
 import { ensureProven, linesOf, unitsOf } from './journal.js';
-
-/** @typedef {Awaited<ReturnType<typeof session.client.proveTransaction>>} TransactionProof */
 
 /**
  * @param {Journal} journal
@@ -30,7 +29,7 @@ export async function proveLine(journal, line) {
 
 /**
  * The fields of an event of the contract `entitlement`, which the transaction must have.
- * @param {TransactionProof} proof
+ * @param {ProvenTransaction} proof
  * @param {string} name
  */
 function provenEvent(proof, name) {
@@ -43,7 +42,7 @@ function provenEvent(proof, name) {
  * A line holds the change of a grant and the event its new total, so all lines of the child up to this one are added.
  * @param {Journal} journal
  * @param {JournalLine} line
- * @param {TransactionProof} proof
+ * @param {ProvenTransaction} proof
  */
 function checkGrant(journal, line, proof) {
   const { owner, granted } = provenEvent(proof, 'Granted');
@@ -56,7 +55,7 @@ function checkGrant(journal, line, proof) {
 /**
  * @param {Journal} journal
  * @param {JournalLine} line a payment or refund
- * @param {TransactionProof} proof
+ * @param {ProvenTransaction} proof
  */
 function checkBooking(journal, line, proof) {
   const { purchase, person, booking } = provenEvent(proof, 'Booked').payment;
@@ -73,7 +72,7 @@ function checkBooking(journal, line, proof) {
  * The holder signed in the transaction that began the payment. For a refund or an approved request that is an
  * earlier one. The signed statement is a `Pass` for at most an amount, or a `Consent` to one purchase.
  * @param {JournalLine} line a payment or refund
- * @param {TransactionProof} proof of the line's own transaction
+ * @param {ProvenTransaction} proof of the line's own transaction
  * @returns {Promise<number>} the units that the holder signed for
  */
 async function checkConsent(line, proof) {

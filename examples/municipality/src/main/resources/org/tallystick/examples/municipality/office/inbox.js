@@ -68,7 +68,7 @@ async function billPhoto(id) {
   const jpeg = new Blob([fromBase64(await ask('photo', { id }))]);
   const image = await createImageBitmap(jpeg).catch(() => refuse('BadPhoto'));
   const attributes = { width: image.width, height: image.height, role: 'img', 'aria-label': t('claim.photo') };
-  const canvas = /** @type {HTMLCanvasElement} */ (el('canvas.photo', attributes));
+  const canvas = el('canvas.photo', attributes);
   canvas.getContext('2d')?.drawImage(image, 0, 0);
   return canvas;
 }

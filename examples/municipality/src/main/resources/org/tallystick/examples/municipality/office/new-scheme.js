@@ -7,7 +7,6 @@ import { formatDay, formatIsoDay } from '../shared/format.js';
 import { checkbox, euroField, form, inputField, readForm, selectField } from '../shared/forms.js';
 import { ask } from '../shared/server.js';
 import { DAY } from '../shared/time.js';
-import { find } from '../shared/widgets.js';
 import { TRADES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 import { NOT_FILLED_IN, describeRules } from './rules.js';
@@ -40,7 +39,7 @@ export function drawNewScheme() {
     note('good', rules, t('newScheme.final')),
   ];
   const sheet = el('section.sheet', form(fields, { label: t('newScheme.start'), run: createScheme }));
-  const filledIn = () => readForm(find(sheet, 'form')).values;
+  const filledIn = () => readForm(sheet.getElementsByTagName('form')[0]).values;
 
   function update() {
     const chosen = filledIn().form;

@@ -1,12 +1,11 @@
 // Fields, forms and buttons. A button runs its action once at a time, and shows the result or the problem below it.
+/** @import { Attributes } from '../../parts.js' */
 /** @import { Content, Offer } from '../types.js' */
 import { actionButton, el, output } from '../../parts.js';
 import { t } from '../texts/texts.js';
 import { countsVisits, formatDecimal } from './amounts.js';
 import { formatIsoDay } from './format.js';
 import { explain, row } from './widgets.js';
-
-/** @typedef {Record<string, string | number | boolean | null | undefined | (() => void)>} Attributes */
 
 /**
  * A button outside a form. What `run` returns is shown.
@@ -152,13 +151,13 @@ export function form(fields, ...actions) {
 
 /**
  * What is filled in, by the names of the fields.
- * @param {HTMLElement} element a `<form>`
+ * @param {HTMLFormElement} element
  * @returns {{values: Record<string, string>, files: Record<string, File>}}
  */
 export function readForm(element) {
   /** @type {{values: Record<string, string>, files: Record<string, File>}} */
   const filledIn = { values: {}, files: {} };
-  for (const [name, entry] of new FormData(/** @type {HTMLFormElement} */ (element))) {
+  for (const [name, entry] of new FormData(element)) {
     if (typeof entry === 'string') {
       filledIn.values[name] = entry;
     } else {

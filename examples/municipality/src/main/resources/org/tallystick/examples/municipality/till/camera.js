@@ -30,7 +30,7 @@ const SHADE_MASK = 0xf0;
 export async function scanWithCamera(place) {
   const stream = await navigator.mediaDevices.getUserMedia(REAR_CAMERA).catch(() => refuse('NoCamera'));
   try {
-    const video = /** @type {HTMLVideoElement} */ (el('video', { 'aria-label': t('scan.camera') }));
+    const video = el('video', { 'aria-label': t('scan.camera') });
     Object.assign(video, { srcObject: stream, muted: true, playsInline: true });
     fill(place, video);
     await video.play();

@@ -1,6 +1,7 @@
 // The part of the till's screen that charges an amount in one scheme.
 /** @import { Content } from '../types.js' */
 /** @import { PaymentOption } from './lookup.js' */
+/** @import { Sale } from './outbox.js' */
 import { card, el, note, output } from '../../parts.js';
 import { countsVisits, formatUnits, parseUnits } from '../shared/amounts.js';
 import { ensure } from '../shared/errors.js';
@@ -57,7 +58,7 @@ function pinField() {
 
 /**
  * Sends a saved sale if there is a connection, and says what became of it.
- * @param {import('./outbox.js').Sale} sale
+ * @param {Sale} sale
  * @param {PaymentOption} option
  * @returns {Promise<HTMLElement>}
  * @throws the ledger's refusal; the sale is then dropped, since the customer is still there to pay in another way
