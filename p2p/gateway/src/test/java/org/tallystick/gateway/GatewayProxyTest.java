@@ -165,8 +165,12 @@ class GatewayProxyTest extends GatewayFixture {
 
     @Test
     void anAddressThatCannotWorkIsRefused() {
-        for (String address :
-                List.of("https://a.example/v1", "https://a.example/x/../y", "https://a.example/?x", "a")) {
+        for (String address : List.of(
+                "https://a.example/v1",
+                "https://a.example/js",
+                "https://a.example/x/../y",
+                "https://a.example/?x",
+                "a")) {
             assertThatThrownBy(() -> gateway.address(URI.create(address))).isInstanceOf(IllegalArgumentException.class);
         }
         assertThatThrownBy(() -> gateway.allowOrigin(URI.create("https://a.example/shop")))
