@@ -3,8 +3,10 @@ package org.tallystick.benchmarks.soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -14,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.LedgerStores;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Output;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.consensus.bft.BftEngine;
@@ -27,14 +30,39 @@ import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import picocli.CommandLine;
 
+/**
+ * Checks that erasure leaves nothing behind, and takes nothing else with it.
+ *
+ * <ol>
+ *   <li>Four holders take attachments while some of them are killed. A backup and a copy of one node's files are made.
+ *   <li>{@link SecretSearch} notes the keys and salts of the half that will be erased.
+ *   <li>The orders are given. Meanwhile holders are killed, two are restored, and one is destroyed and replaced.
+ *   <li>An outsider checks every receipt, and all files are searched for the secrets.
+ * </ol>
+ */
 @CommandLine.Command(
         name = "erasure",
         sortOptions = false,
         description = {
             "Erases attachments while holders fail, then searches for remnants.",
-            "Holders are killed, restored from backups and replaced. Half of the attachments must" + " stay readable."
+            "Holders are killed, restored from backups and replaced. Half of the attachments must stay readable."
         })
 final class Erasures implements Callable<Integer> {
+    private static final int MIN_ORDERS = 10;
+    private static final int ORDERS_PER_KILL = 10;
+    private static final Duration MAX_DELAY_OF_KILL = Duration.ofMillis(800);
+
+    // The parts that the five nodes play.
+    private static final int CONTROLLER = 0;
+    private static final int RESTORED_WITHOUT_FILES = 1;
+    private static final int RESTORED_WITH_OLD_FILES = 2;
+    private static final int DESTROYED = 3;
+    private static final int NEWCOMER = 4;
+    private static final int RESTORES = 2;
+
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec;
+
     @CommandLine.Option(
             names = "--orders",
             paramLabel = "N",
@@ -46,126 +74,176 @@ final class Erasures implements Callable<Integer> {
     private final List<Hash> kept = new ArrayList<>();
     private LocalCluster cluster;
     private List<HolderProcess> nodes;
+    private Path backup;
+    private Path oldFiles;
     private int kills;
 
     @Override
     public Integer call() throws Exception {
+        if (orders < MIN_ORDERS) {
+            throw new CommandLine.ParameterException(spec.commandLine(), "--orders must be at least " + MIN_ORDERS);
+        }
         Path directory = Files.createTempDirectory("tallystick-erasure");
+        backup = directory.resolve("before");
+        oldFiles = directory.resolve("copy");
         cluster = HolderProcess.found(directory);
         nodes = IntStream.range(0, cluster.size())
-                .mapToObj(i -> new HolderProcess(cluster, i))
+                .mapToObj(index -> new HolderProcess(cluster, index))
                 .toList();
         say("The nodes are in " + directory + ", which stays if this fails");
+        boolean passed;
         try {
-            deposit(directory.resolve("before"));
-            SecretSearch search = new SecretSearch(erased);
-            for (HolderProcess node : nodes.subList(0, 4)) {
-                search.note(node);
-            }
-            copy(nodes.get(2).home, directory.resolve("copy"));
-            erase(directory);
-            List<HolderProcess> left = Stream.of(0, 1, 2, 4).map(nodes::get).toList();
-            for (HolderProcess node : left) {
-                node.ask("settled " + orders);
-                node.ask("backup " + node.home.resolve("after"));
-            }
-            int receipts = receipts();
-            killAll();
-            search.search(directory);
-            for (HolderProcess node : left) {
-                search.tryKeys(node, kept);
-            }
-            boolean good = search.found == 0 && search.lost == 0 && receipts == orders;
-            say((good ? "PASSED: " : "FAILED: ") + erased.size() + " erased and " + kept.size() + " kept through "
-                    + kills + " kills, 2 restores and 1 replacement; " + search.files + " files of "
-                    + search.bytes / 1_000_000 + " MB searched and " + search.tried + " keys tried: " + search.found
-                    + " found, " + search.lost + " lost; " + receipts + " of " + orders + " receipts check");
-            if (good) {
-                TemporaryDirectory.delete(directory);
-            }
-            return good ? 0 : 1;
+            passed = run(directory);
         } finally {
             killAll();
             cluster.close();
         }
+        if (passed) {
+            TemporaryDirectory.delete(directory);
+        }
+        return ExitStatus.of(passed);
+    }
+
+    private boolean run(Path directory) throws Exception {
+        deposit();
+        SecretSearch search = new SecretSearch(erased);
+        for (HolderProcess node : founders()) {
+            search.noteSecrets(node);
+        }
+        copy(nodes.get(RESTORED_WITH_OLD_FILES).home, oldFiles);
+        erase();
+        for (HolderProcess node : survivors()) {
+            node.ask("settled " + orders);
+            node.ask("backup " + node.home.resolve("after")); // later backups are searched too
+        }
+        int validReceipts = countValidReceipts();
+        killAll();
+        search.searchFiles(directory);
+        for (HolderProcess node : survivors()) {
+            search.tryRemainingKeys(node);
+            search.readKept(node, kept);
+        }
+        boolean passed = search.isClean() && validReceipts == orders;
+        say(String.format(
+                Locale.ROOT,
+                "%s: %d erased and %d kept through %d kills, %d restores and 1 replacement; %s; %d of %d receipts check",
+                passed ? "PASSED" : "FAILED",
+                erased.size(),
+                kept.size(),
+                kills,
+                RESTORES,
+                search.summary(),
+                validReceipts,
+                orders));
+        return passed;
+    }
+
+    private HolderProcess controller() {
+        return nodes.get(CONTROLLER);
+    }
+
+    private List<HolderProcess> founders() {
+        return nodes.subList(0, NEWCOMER);
+    }
+
+    private List<HolderProcess> survivors() {
+        return nodes.stream().filter(node -> node.number != DESTROYED).toList();
     }
 
     private void say(String text) {
-        Output.say("%s (%d s)", text, (System.nanoTime() - began) / 1_000_000_000);
+        Output.say("%s (%d s)", text, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began));
     }
 
     private void killAll() {
-        for (HolderProcess node : nodes) {
-            node.kill();
-        }
+        nodes.forEach(HolderProcess::kill);
     }
 
-    /** Asks the first node, while another, or that one, is killed at some moment and started again. */
-    private String askAndKill(String command, int victim) throws Exception {
-        FutureTask<String> answer = new FutureTask<>(() -> nodes.get(0).ask(command));
+    /** Asks the controller. Meanwhile the next of the candidates is killed at a random moment, and started again. */
+    private String askAndKill(String command, List<HolderProcess> candidates) throws Exception {
+        HolderProcess victim = candidates.get(kills % candidates.size());
+        FutureTask<String> answer = new FutureTask<>(() -> controller().ask(command));
         new Thread(answer).start();
-        TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(800));
-        nodes.get(victim).kill();
-        nodes.get(victim).start();
+        TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(MAX_DELAY_OF_KILL.toMillis()));
+        victim.kill();
+        victim.start();
         kills++;
         return answer.get();
     }
 
-    private void deposit(Path backup) throws Exception {
-        for (HolderProcess node : nodes.subList(0, 4)) {
-            node.start();
-        }
-        nodes.get(0).ask("controller");
-        nodes.get(0).ask("holders 0 1 2 3");
-        for (int batch = 1; batch <= 2 * orders; batch++) {
-            String[] made = (batch % (orders / 2) == 2
-                            ? askAndKill("deposit", kills % 4)
-                            : nodes.get(0).ask("deposit"))
-                    .split(" ");
-            for (int i = 0; i < made.length; i++) {
-                ((i + batch) % 2 == 0 ? erased : kept).add(Hash.fromHex(made[i]));
-            }
+    /** Deposits two batches for each order, with a kill in each quarter. Ends with a backup, and with all nodes stopped. */
+    private void deposit() throws Exception {
+        founders().forEach(HolderProcess::start);
+        controller().ask("controller");
+        controller().ask("holders 0 1 2 3");
+        int batches = 2 * orders;
+        int batchesPerKill = batches / founders().size();
+        for (int batch = 1; batch <= batches; batch++) {
+            boolean withKill = batch % batchesPerKill == 2;
+            String answer =
+                    withKill ? askAndKill("deposit", founders()) : controller().ask("deposit");
+            divide(answer.split(" "), batch);
         }
         say("Deposited");
-        for (HolderProcess node : nodes.subList(0, 4)) {
+        for (HolderProcess node : founders()) {
             node.ask("settled 0");
         }
-        nodes.get(1).ask("backup " + backup);
+        nodes.get(RESTORED_WITHOUT_FILES).ask("backup " + backup);
         killAll();
         say("All four hold all");
     }
 
-    private void erase(Path directory) throws Exception {
-        for (HolderProcess node : nodes.subList(0, 4)) {
-            node.start();
+    /** Every second attachment will be erased. The pattern shifts with each batch, so half of the large ones are erased too. */
+    private void divide(String[] commitments, int batch) {
+        for (int i = 0; i < commitments.length; i++) {
+            List<Hash> fate = (i + batch) % 2 == 0 ? erased : kept;
+            fate.add(Hash.fromHex(commitments[i]));
         }
+    }
+
+    private void erase() throws Exception {
+        founders().forEach(HolderProcess::start);
         for (int order = 0; order < orders; order++) {
-            String command = erased.subList(100 * order, 100 * order + 100).stream()
-                    .map(Hash::toHex)
-                    .collect(Collectors.joining(" ", "erase ", ""));
-            if (order % 10 == 1) {
-                askAndKill(command, kills % 3);
+            String command =
+                    commitmentsOf(order).stream().map(Hash::toHex).collect(Collectors.joining(" ", "erase ", ""));
+            if (order % ORDERS_PER_KILL == 1) {
+                askAndKill(command, nodes.subList(0, DESTROYED));
             } else {
-                nodes.get(0).ask(command);
+                controller().ask(command);
             }
-            if (order == orders / 2) {
-                restore(nodes.get(2), directory.resolve("before"), Optional.of(directory.resolve("copy")));
-            } else if (order == 7 * orders / 10) {
-                restore(nodes.get(1), directory.resolve("before"), Optional.empty());
-            } else if (order == 8 * orders / 10) {
-                nodes.get(3).kill();
-                TemporaryDirectory.delete(nodes.get(3).home);
-                nodes.get(4).start();
-                nodes.get(0).ask("holders 0 1 2 4");
-                nodes.get(0).ask("replace");
-                nodes.get(4).ask("ready");
+            if (order == orderAtPercent(50)) {
+                restore(nodes.get(RESTORED_WITH_OLD_FILES), Optional.of(oldFiles));
+            } else if (order == orderAtPercent(70)) {
+                restore(nodes.get(RESTORED_WITHOUT_FILES), Optional.empty());
+            } else if (order == orderOfReplacement()) {
+                replaceDestroyedNode();
             }
         }
         say("All orders given");
     }
 
-    /** From a backup made before the orders; with a copy, also the attachments and the vault of that time. */
-    private void restore(HolderProcess node, Path backup, Optional<Path> copy) throws Exception {
+    private List<Hash> commitmentsOf(int order) {
+        return erased.subList(order * HolderProgram.BATCH, (order + 1) * HolderProgram.BATCH);
+    }
+
+    private int orderAtPercent(int percent) {
+        return orders * percent / 100;
+    }
+
+    private int orderOfReplacement() {
+        return orderAtPercent(80);
+    }
+
+    private void replaceDestroyedNode() throws IOException, InterruptedException {
+        nodes.get(DESTROYED).kill();
+        TemporaryDirectory.delete(nodes.get(DESTROYED).home);
+        nodes.get(NEWCOMER).start();
+        controller().ask("holders 0 1 2 4");
+        controller().ask("replace");
+        nodes.get(NEWCOMER).ask("ready");
+    }
+
+    /** Restores the store from the backup. With a copy, the node also gets back its attachments and its vault of that time. */
+    private void restore(HolderProcess node, Optional<Path> copy) throws IOException, InterruptedException {
         node.kill();
         TemporaryDirectory.delete(node.home);
         if (copy.isPresent()) {
@@ -173,9 +251,9 @@ final class Erasures implements Callable<Integer> {
             TemporaryDirectory.delete(node.home.resolve("store"));
         }
         LedgerStores.restore(backup, cluster.storage(node.number), cluster.genesis());
-        node.declareLoss(nodes.get(0).ask("loss " + node.number));
+        node.declareLoss(controller().ask("loss " + node.number));
         node.start();
-        nodes.get(0).ask("epoch");
+        controller().ask("epoch");
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -187,25 +265,31 @@ final class Erasures implements Callable<Integer> {
         }
     }
 
-    /** The node that was destroyed must be named as missing from then on, and no other ever. The last receipt must show both restores. */
-    private int receipts() throws InterruptedException {
+    /** Verifies the receipt of each order with nothing but the genesis. */
+    private int countValidReceipts() throws InterruptedException {
         LightClient outsider = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier);
-        int good = 0;
+        int valid = 0;
         for (int order = 0; order < orders; order++) {
-            if (outsider.verify(Bytes.fromHex(nodes.get(4).ask("receipt " + (order + 1))))
-                    instanceof VerificationResult.Verified verified) {
-                ErasureReceipt receipt = ErasureReceipts.in(verified).orElseThrow();
-                List<String> missing =
-                        receipt.missing().stream().map(Custodian::organisation).toList();
-                boolean named = missing.equals(List.of("node3")) || (missing.isEmpty() && order <= 8 * orders / 10);
-                boolean showsLosses = order < orders - 1 || receipt.withLoss().size() == 2;
-                good += named
-                                && showsLosses
-                                && receipt.order().commitments().equals(erased.subList(100 * order, 100 * order + 100))
-                        ? 1
-                        : 0;
+            Bytes proof = Bytes.fromHex(nodes.get(NEWCOMER).ask("receipt " + (order + 1)));
+            if (outsider.verify(proof) instanceof VerificationResult.Verified verified
+                    && tellsWhatHappened(ErasureReceipts.in(verified).orElseThrow(), order)) {
+                valid++;
             }
         }
-        return good;
+        return valid;
+    }
+
+    /**
+     * A receipt lists the attachments of its order. After the replacement it names the destroyed node as missing, and it never
+     * names another. The last receipt also shows both restores.
+     */
+    private boolean tellsWhatHappened(ErasureReceipt receipt, int order) {
+        List<String> missing =
+                receipt.missing().stream().map(Custodian::organisation).toList();
+        boolean mayBeComplete = order <= orderOfReplacement();
+        boolean namesMissing = missing.equals(List.of(cluster.name(DESTROYED))) || (missing.isEmpty() && mayBeComplete);
+        boolean isLast = order == orders - 1;
+        boolean showsRestores = !isLast || receipt.withLoss().size() == RESTORES;
+        return namesMissing && showsRestores && receipt.order().commitments().equals(commitmentsOf(order));
     }
 }

@@ -43,7 +43,7 @@ final class HolderProgram {
     static final String SUCCESS = "ok ";
 
     /** The attachments of one deposit, and of one order. */
-    private static final int BATCH = 100;
+    static final int BATCH = 100;
 
     private static final int RETENTION_DAYS = 365;
     private static final int MARKS_IN_A_LARGE_BILL = 10_000;

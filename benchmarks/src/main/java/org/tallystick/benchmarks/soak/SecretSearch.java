@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,111 +21,154 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
-/** Notes the secrets of attachments before they are erased, and looks for them afterwards. Only for nodes that do not run. */
+/**
+ * Notes the secrets of attachments before they are erased, and searches for them afterwards. It reads the nodes' files
+ * directly, so the nodes must be stopped. Not thread-safe.
+ */
 final class SecretSearch {
-    private static final int SAMPLES = 10;
+    private static final int REMNANTS_PER_NODE = 10;
 
-    long files;
-    long bytes;
-    long tried;
-    long found;
-    long lost;
+    /** A file below this size is one encrypted chunk. */
+    private static final int MAX_REMNANT_BYTES = 10_000;
 
-    private final Map<Long, Bytes> needles = new HashMap<>(); // by their first eight bytes
-    private final BitSet filter = new BitSet();
-    private final Set<Bytes> keys = new HashSet<>();
-    private final List<byte[]> remnants = new ArrayList<>(); // as a disk may keep them
     private final Set<Hash> erased;
+    private final NeedleSet secrets = new NeedleSet();
+
+    /** The keys of the erased attachments, and the root keys above them. */
+    private final Set<Bytes> oldKeys = new HashSet<>();
+
+    /** Encrypted files of erased attachments, as a disk may keep them after their deletion. */
+    private final List<byte[]> remnants = new ArrayList<>();
+
+    private long filesSearched;
+    private long bytesSearched;
+    private long keysTried;
+    private long found;
+    private long lost;
 
     SecretSearch(Collection<Hash> erased) {
         this.erased = Set.copyOf(erased);
-        add(Bytes.utf8(HolderProcess.MARK));
+        addSecret(Bytes.utf8(HolderProcess.MARK));
     }
 
-    private void add(Bytes secret) {
-        for (Bytes form : List.of(secret, Bytes.utf8(secret.toHex()))) {
-            needles.put(form.littleEndianAt(0), form);
-            filter.set(bit(form.littleEndianAt(0)));
+    /** Before the erasure: notes the node's root key, the keys and salts of the attachments, and some encrypted files. */
+    void noteSecrets(HolderProcess node) throws IOException {
+        SealedFiles held = sealedFilesOf(node);
+        Map<String, Long> sizes = node.store().open();
+        KeyRing ring = new KeyRing(node.store(), node.vault(), sizes);
+        addOldKey(node.vault().root().orElseThrow());
+        int sampled = 0;
+        for (String name : sizes.keySet().stream().filter(this::isFileOfErased).toList()) {
+            byte[] key = ring.key(keySlotOf(name));
+            addOldKey(key);
+            if (sizes.get(name) < MAX_REMNANT_BYTES && sampled < REMNANTS_PER_NODE) {
+                addRemnant(node.store().read(name, 0, sizes.get(name).intValue()), key);
+                sampled++;
+            }
+        }
+        for (Hash commitment : erased) {
+            AttachmentContent.open(held.source(commitment), commitment)
+                    .lines()
+                    .forEach(line -> addSecret(line.salt().toBytes()));
         }
     }
 
-    private static int bit(long beginning) {
-        return (int) ((beginning * 0x9E3779B97F4A7C15L) >>> 40);
-    }
-
-    private boolean isOfErased(String name) {
-        return name.startsWith("data-") && erased.contains(Hash.fromHex(name.split("-")[1]));
-    }
-
-    void note(HolderProcess node) throws IOException {
-        SealedFiles held =
-                new SealedFiles(node.store(), node.vault(), node.store().open());
-        Map<String, Long> names = node.store().open();
-        KeyRing ring = new KeyRing(node.store(), node.vault(), names);
-        keys.add(Bytes.wrap(node.vault().root().orElseThrow()));
-        int sampled = 0;
-        for (String name : names.keySet().stream().filter(this::isOfErased).toList()) {
-            byte[] key = ring.key(Integer.parseInt(name.split("-")[2]));
-            keys.add(Bytes.copyOf(key));
-            if (names.get(name) < 10_000 && sampled++ < SAMPLES) {
-                remnants.add(node.store().read(name, 0, names.get(name).intValue()));
-                if (new AesGcm(key).open(0, remnants.get(remnants.size() - 1)).isEmpty()) {
-                    throw new IllegalStateException("a live key does not open its file, so trying keys shows nothing");
+    /** After the erasure: searches every file below a directory for secrets, and for the names of erased files. */
+    void searchFiles(Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                Bytes content = Bytes.wrap(Files.readAllBytes(file));
+                filesSearched++;
+                bytesSearched += content.size();
+                found += secrets.countIn(content);
+                if (isFileOfErased(file.getFileName().toString())) {
+                    found++;
                 }
             }
         }
-        for (Hash one : erased) {
-            AttachmentContent.open(held.source(one), one)
-                    .lines()
-                    .forEach(line -> add(line.salt().toBytes()));
+        if (secrets.countIn(oldKeys.iterator().next()) != 1) {
+            throw new IllegalStateException("the search does not find a key that is there");
         }
-        keys.forEach(this::add);
     }
 
-    /** Compares every key that a node has left with the old ones, tries it on the remnants, and reads what had to stay. */
-    void tryKeys(HolderProcess node, List<Hash> kept) throws IOException {
+    /** After the erasure: no key of the node may be an old one, or open a remnant. */
+    void tryRemainingKeys(HolderProcess node) throws IOException {
         KeyRing ring = new KeyRing(node.store(), node.vault(), node.store().open());
-        for (int slot = -1; slot < ring.size(); slot++, tried++) {
-            byte[] key = slot < 0 ? node.vault().root().orElseThrow() : ring.key(slot);
-            AesGcm cipher = new AesGcm(key);
-            found += (keys.contains(Bytes.copyOf(key)) ? 1 : 0)
-                    + remnants.stream()
-                            .filter(one -> cipher.open(0, one).isPresent())
-                            .count();
+        tryKey(node.vault().root().orElseThrow());
+        for (int slot = 0; slot < ring.size(); slot++) {
+            tryKey(ring.key(slot));
         }
-        SealedFiles held =
-                new SealedFiles(node.store(), node.vault(), node.store().open());
-        for (Hash one : kept) {
+    }
+
+    /** After the erasure: the node must still be able to read all attachments that had to stay. */
+    void readKept(HolderProcess node, List<Hash> kept) throws IOException {
+        SealedFiles held = sealedFilesOf(node);
+        for (Hash commitment : kept) {
             try {
-                ChunkSource source = held.source(one);
-                AttachmentContent.open(source, one).parts(source).forEach(PersonalCodec.Part::bytes);
+                ChunkSource source = held.source(commitment);
+                AttachmentContent.open(source, commitment).parts(source).forEach(PersonalCodec.Part::bytes);
             } catch (IOException | LedgerException e) {
                 lost++;
             }
         }
     }
 
-    void search(Path directory) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                Bytes content = Bytes.wrap(Files.readAllBytes(file));
-                files++;
-                bytes += content.size();
-                found += count(content) + (isOfErased(file.getFileName().toString()) ? 1 : 0);
-            }
-        }
-        if (count(keys.iterator().next()) != 1) {
-            throw new IllegalStateException("the search does not find a key that is there");
-        }
+    /** Whether no secret was found, and no attachment was lost. */
+    boolean isClean() {
+        return found == 0 && lost == 0;
     }
 
-    private long count(Bytes content) {
-        long count = 0;
-        for (int at = 0; at + Long.BYTES <= content.size(); at++) {
-            long beginning = content.littleEndianAt(at);
-            Bytes needle = filter.get(bit(beginning)) ? needles.get(beginning) : null;
-            count += needle != null && at + needle.size() <= content.size() && content.hasAt(at, needle) ? 1 : 0;
+    String summary() {
+        return String.format(
+                Locale.ROOT,
+                "%d files of %.0f MB searched and %d keys tried: %d found, %d lost",
+                filesSearched,
+                bytesSearched / 1e6,
+                keysTried,
+                found,
+                lost);
+    }
+
+    private static SealedFiles sealedFilesOf(HolderProcess node) throws IOException {
+        return new SealedFiles(node.store(), node.vault(), node.store().open());
+    }
+
+    /** The file of an attachment is named {@code data-COMMITMENT-SLOT...}. */
+    private boolean isFileOfErased(String name) {
+        return name.startsWith("data-") && erased.contains(Hash.fromHex(name.split("-")[1]));
+    }
+
+    private static int keySlotOf(String name) {
+        return Integer.parseInt(name.split("-")[2]);
+    }
+
+    /** A log would show a secret in hexadecimal, so both forms are searched for. */
+    private void addSecret(Bytes secret) {
+        secrets.add(secret);
+        secrets.add(Bytes.utf8(secret.toHex()));
+    }
+
+    private void addOldKey(byte[] key) {
+        Bytes copy = Bytes.copyOf(key);
+        oldKeys.add(copy);
+        addSecret(copy);
+    }
+
+    private void addRemnant(byte[] file, byte[] itsKey) {
+        if (new AesGcm(itsKey).open(0, file).isEmpty()) {
+            throw new IllegalStateException("a live key does not open its file, so trying keys shows nothing");
         }
-        return count;
+        remnants.add(file);
+    }
+
+    private void tryKey(byte[] key) {
+        keysTried++;
+        if (oldKeys.contains(Bytes.copyOf(key))) {
+            found++;
+        }
+        AesGcm cipher = new AesGcm(key);
+        found += remnants.stream()
+                .filter(remnant -> cipher.open(0, remnant).isPresent())
+                .count();
     }
 }
