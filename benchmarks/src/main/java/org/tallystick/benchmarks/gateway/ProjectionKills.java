@@ -1,7 +1,10 @@
 package org.tallystick.benchmarks.gateway;
 
+import static org.tallystick.benchmarks.Output.say;
+
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -9,7 +12,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
-import org.postgresql.ds.PGSimpleDataSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.Projection;
@@ -30,95 +32,116 @@ import picocli.CommandLine.Option;
             "Needs PostgreSQL's programs."
         })
 final class ProjectionKills implements Callable<Integer> {
+    private static final Duration MAX_DELAY_OF_KILL = Duration.ofMillis(600);
+    private static final Duration MAX_CATCH_UP = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** The first byte of a balance's key in the state of the token contract. The query puts it in front of each row. */
+    private static final int BALANCE_KEY_PREFIX = 1;
+
+    private static final String BALANCES_QUERY =
+            "select '01' || asset || account, amount from ledger_token_balances order by 1";
+    private static final String TRANSFERS_QUERY =
+            "select transaction_id from ledger_token_transferred_events order by row_key";
+
+    /** What is killed. The kills take these in turn. */
+    private enum Victim {
+        DATABASE,
+        NODE,
+        BOTH
+    }
+
     @Option(names = "--kills", paramLabel = "N", description = "Number of kills. Default: ${DEFAULT-VALUE}.")
     private int kills = 30;
 
     private ProjectionKills() {}
 
-    /** The node that is killed. It answers each empty line of its input once the database has taken further blocks. */
-    public static void main(String[] words) throws Exception {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setURL(System.getenv("DATABASE"));
-        Projection projection = SqlProjection.into(source);
-        TransferNodes node = new TransferNodes(Path.of(words[0]), 1, projection);
-        node.embedded(2_000);
-        while (System.in.read() >= 0) {
-            long head = node.first.head().height();
-            for (int i = 0;
-                    i < 3_000 && node.first.head().height() - projection.lag().blocks() <= head;
-                    i++) {
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
-            System.out.println();
-            System.out.flush();
-        }
-        System.exit(0);
-    }
-
     @Override
     public Integer call() throws Exception {
         try (TemporaryDirectory directory = new TemporaryDirectory();
                 Postgres postgres = new Postgres()) {
-            String database = postgres.source().getURL() + "&user=test&password="
-                    + postgres.source().getPassword();
-            ChildJvm.Command command = ChildJvm.command(ProjectionKills.class)
-                    .jvmOptions("-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + directory.path())
-                    .arguments(directory.path())
-                    .environment("DATABASE", database)
-                    .errorsTo(directory.path().resolve("log"));
-            ChildJvm node = command.start();
-            for (int kill = 0; kill < kills; kill++) { // the database, the node, both
-                node = node.isAlive() ? node : command.start();
-                node.ask("");
-                TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(600));
-                if (kill % 3 != 0) {
-                    node.kill();
-                }
-                if (kill % 3 != 1) {
-                    postgres.kill();
-                    postgres.start();
-                }
-            }
-            node.kill();
+            killInTurns(nodeCommand(directory.path(), postgres), postgres);
             Projection projection = SqlProjection.into(postgres.source());
-            try (TransferNodes last = new TransferNodes(directory.path(), 1, projection)) {
+            try (TransferNodes restarted = new TransferNodes(directory.path(), 1, projection)) {
                 awaitSynchronized(projection);
-                return ExitStatus.of(compare(last.first, postgres.source(), kills));
+                return ExitStatus.of(compare(restarted.first, postgres.source()));
             }
         }
     }
 
+    private static ChildJvm.Command nodeCommand(Path directory, Postgres postgres) {
+        String url = postgres.source().getURL() + "&user=test&password="
+                + postgres.source().getPassword();
+        return ChildJvm.command(ProjectingNode.class)
+                .jvmOptions("-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + directory)
+                .arguments(directory)
+                .environment(ProjectingNode.DATABASE, url)
+                .errorsTo(directory.resolve("log"));
+    }
+
+    private void killInTurns(ChildJvm.Command command, Postgres postgres) throws Exception {
+        ChildJvm node = command.start();
+        for (int kill = 0; kill < kills; kill++) {
+            if (!node.isAlive()) {
+                node = command.start();
+            }
+            node.ask(""); // returns when the projection is writing again
+            TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(MAX_DELAY_OF_KILL.toMillis()));
+            Victim victim = Victim.values()[kill % Victim.values().length];
+            if (victim != Victim.DATABASE) {
+                node.kill();
+            }
+            if (victim != Victim.NODE) {
+                postgres.kill();
+                postgres.start();
+            }
+        }
+        node.kill();
+    }
+
+    /** Waits until a projection has all blocks of its node, and throws if that takes more than five minutes. */
     static void awaitSynchronized(Projection projection) throws InterruptedException {
-        for (int i = 0; projection.lag().blocks() > 0; i++) {
-            if (i == 6_000) {
+        long began = System.nanoTime();
+        while (projection.lag().blocks() > 0) {
+            if (System.nanoTime() - began > MAX_CATCH_UP.toNanos()) {
                 throw new IllegalStateException(projection.lag().suggestion());
             }
-            TimeUnit.MILLISECONDS.sleep(50);
+            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());
         }
     }
 
-    private static boolean compare(Ledger ledger, DataSource source, int kills) throws SQLException {
+    private boolean compare(Ledger ledger, DataSource database) throws SQLException {
+        List<String> balances = balancesInState(ledger);
+        List<String> transfers = transfersInBlocks(ledger);
+        boolean equal = Town.sql(database, BALANCES_QUERY).equals(balances)
+                && Town.sql(database, TRANSFERS_QUERY).equals(transfers);
+        say(
+                "%s: %d kills, %d balances and %d events compared",
+                equal ? "PASSED" : "FAILED", kills, balances.size(), transfers.size());
+        return equal;
+    }
+
+    /** The key and the amount of each balance, sorted. */
+    private static List<String> balancesInState(Ledger ledger) {
         List<String> balances = new ArrayList<>();
         try (LedgerState.StateScan scan = ledger.state().scan()) {
             scan.forEach(entry -> {
-                if (entry.contract().equals("token") && entry.key().get(0) == 1) {
-                    balances.add(entry.key().toHex() + " "
-                            + entry.value().orElseThrow().toBuffer().getLong());
+                if (entry.contract().equals("token") && entry.key().get(0) == BALANCE_KEY_PREFIX) {
+                    long amount = entry.value().orElseThrow().toBuffer().getLong();
+                    balances.add(entry.key().toHex() + " " + amount);
                 }
             });
         }
-        List<String> transfers = LongStream.rangeClosed(1, ledger.head().height())
+        return balances.stream().sorted().toList();
+    }
+
+    /** The transaction id of each transfer, in the order of the chain. */
+    private static List<String> transfersInBlocks(Ledger ledger) {
+        return LongStream.rangeClosed(1, ledger.head().height())
                 .mapToObj(height -> ledger.chain().block(height).join().orElseThrow())
                 .flatMap(block -> block.receipts().stream())
                 .filter(receipt -> receipt.events().get(0).name().equals("Transferred"))
                 .map(receipt -> receipt.transactionId().toHex())
                 .toList();
-        boolean good = Town.sql(source, "select '01' || asset || account, amount from ledger_token_balances order by 1")
-                        .equals(balances.stream().sorted().toList())
-                && Town.sql(source, "select transaction_id from ledger_token_transferred_events order by row_key")
-                        .equals(transfers);
-        System.out.println((good ? "PASSED" : "FAILED") + ": " + kills + " kills, " + balances.size() + " balances and "
-                + transfers.size() + " events compared");
-        return good;
     }
 }

@@ -1,7 +1,10 @@
 package org.tallystick.benchmarks.gateway;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.codec.AccountCodec;
@@ -40,6 +44,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.Grants;
@@ -49,14 +54,26 @@ import org.tallystick.schema.ValueJson;
 final class TransferNodes implements AutoCloseable {
     static final int CLIENTS = 200;
 
+    private static final int PAYEES = 1_000;
+    private static final Amount FUNDS_PER_CLIENT = Amount.of(1_000_000);
+    private static final int ATTACHMENT_CLIENTS = 8;
+    private static final int RETENTION_DAYS = 1;
+    private static final Duration STATEMENT_VALIDITY = Duration.ofSeconds(500);
+    private static final Duration TRANSACTION_VALIDITY = Duration.ofMinutes(1);
+
+    /** A lane that the embedded clients of the same accounts do not use. */
+    private static final int HTTP_LANE = 1_000;
+
+    /** The transfers that have become final so far. */
     final AtomicLong finals = new AtomicLong();
+
     final Ledger first;
 
     private final LocalCluster cluster;
     private final List<Signer> keys = IntStream.range(0, CLIENTS)
             .mapToObj(i -> SignatureProvider.AUTO.signer(key(i)))
             .toList();
-    private final List<AccountId> payees = IntStream.range(0, 1_000)
+    private final List<AccountId> payees = IntStream.range(0, PAYEES)
             .mapToObj(i -> AccountCodec.idOf(key(i).publicKey()))
             .toList();
     private final Hash asset = TokenContract.assetId(payees.get(0), "LOAD");
@@ -79,11 +96,16 @@ final class TransferNodes implements AutoCloseable {
             cluster.start(index, node -> node.holdFor("*"));
         }
         cluster.awaitRunning();
-        payees.stream()
-                .limit(CLIENTS)
-                .map(to -> first.account(keys.get(0)).call(new TokenContract.Issue("LOAD", to, Amount.of(1_000_000))))
-                .toList()
-                .forEach(call -> call.join().resultOrThrow());
+        fundClients();
+    }
+
+    private void fundClients() {
+        List<CompletableFuture<?>> issues = new ArrayList<>();
+        for (AccountId client : payees.subList(0, CLIENTS)) {
+            TokenContract.Issue issue = new TokenContract.Issue("LOAD", client, FUNDS_PER_CLIENT);
+            issues.add(first.account(keys.get(0)).call(issue).thenAccept(CallResult::resultOrThrow));
+        }
+        issues.forEach(CompletableFuture::join);
     }
 
     static PrivateKey key(int number) {
@@ -95,35 +117,38 @@ final class TransferNodes implements AutoCloseable {
                 asset, payees.get(ThreadLocalRandom.current().nextInt(payees.size())), Amount.of(1));
     }
 
-    /** Clients in this process, until the result is closed; at most at a rate a second. */
+    /** Starts clients in this process. Together they send at most {@code rate} transfers a second, until the result is closed. */
     AutoCloseable embedded(int rate) {
-        AtomicBoolean on = new AtomicBoolean(true);
+        AtomicBoolean running = new AtomicBoolean(true);
         AtomicLong due = new AtomicLong(System.nanoTime());
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Executor paced = task -> {
-            long early = due.addAndGet(1_000_000_000L / rate) - System.nanoTime();
+            long early = due.addAndGet(TimeUnit.SECONDS.toNanos(1) / rate) - System.nanoTime();
             if (early > 0) {
                 timer.schedule(task, early, TimeUnit.NANOSECONDS);
             } else {
                 task.run();
             }
         };
-        List<CompletableFuture<Void>> loops =
-                keys.stream().map(key -> loop(first.account(key), on, paced)).toList();
+        List<CompletableFuture<Void>> loops = keys.stream()
+                .map(key -> loop(first.account(key), running, paced))
+                .toList();
         return () -> {
-            on.set(false);
+            running.set(false);
             loops.forEach(CompletableFuture::join);
             timer.shutdown();
         };
     }
 
-    private CompletableFuture<Void> loop(AccountClient client, AtomicBoolean on, Executor paced) {
+    private CompletableFuture<Void> loop(AccountClient client, AtomicBoolean running, Executor paced) {
         return client.call(transfer())
                 .thenComposeAsync(
                         result -> {
                             result.resultOrThrow();
                             finals.incrementAndGet();
-                            return on.get() ? loop(client, on, paced) : CompletableFuture.completedFuture(null);
+                            return running.get()
+                                    ? loop(client, running, paced)
+                                    : CompletableFuture.completedFuture(null);
                         },
                         paced);
     }
@@ -132,7 +157,7 @@ final class TransferNodes implements AutoCloseable {
     AutoCloseable attachments(int bytes) {
         Call<?> holders = new SetClass(
                 new DataClass(cluster.name(0), "benefits"),
-                1,
+                RETENTION_DAYS,
                 0,
                 cluster.nodes().stream().map(node -> node.nodeId().key()).toList());
         first.account(keys.get(0))
@@ -140,8 +165,8 @@ final class TransferNodes implements AutoCloseable {
                 .join()
                 .resultOrThrow();
         Grants.Bill bill = new Grants.Bill("name", Blob.of(Bytes.wrap(new byte[bytes])));
-        return RawHttp.clients(8, (index, on) -> {
-            while (on.getAsBoolean()) {
+        return RawHttp.clients(ATTACHMENT_CLIENTS, (index, running) -> {
+            while (running.getAsBoolean()) {
                 first.account(keys.get(index))
                         .call(new Grants.Prove(Attachment.of(bill)))
                         .join()
@@ -153,37 +178,43 @@ final class TransferNodes implements AutoCloseable {
     /** The same clients, each with a connection to the gateway. */
     AutoCloseable overHttp(URI gateway) {
         String token = ReaderStatement.sign(
-                        first.chainId(), gateway, payees.get(0), first.now().plusSeconds(500), keys.get(0))
+                        first.chainId(), gateway, payees.get(0), first.now().plus(STATEMENT_VALIDITY), keys.get(0))
                 .token();
         ContractCodec codec = first.state().codec(TokenContract.ID).orElseThrow();
-        return RawHttp.clients(CLIENTS, (index, on) -> {
+        return RawHttp.clients(CLIENTS, (index, running) -> {
             try (RawHttp http = new RawHttp(gateway, 1)) {
-                for (long sequence = first.state()
-                                .nextSequence(payees.get(index), 1_000)
-                                .join();
-                        on.getAsBoolean();
-                        sequence++) {
-                    Transaction body = Transaction.builder(first.chainId(), payees.get(index))
-                            .place(1_000, sequence)
-                            .validUntil(first.now().plusSeconds(60))
-                            .call(TokenContract.ID, codec.encode(transfer()))
-                            .build();
-                    Object signature = ValueJson.scalar(TransactionCodec.sign(body, List.of(keys.get(index)))
-                            .witnesses()
-                            .get(0));
-                    String json = JsonText.compact(Map.of(
-                            "body", TransactionCodec.encodeBody(body).toHex(), "signatures", List.of(signature)));
-                    String answer;
-                    do {
-                        answer = http.ask("POST /v1/transactions", "Authorization: Bearer " + token, json);
-                    } while (answer.contains("\"BUSY\""));
-                    if (!answer.contains("SUCCEEDED")) {
-                        throw new IllegalStateException(answer);
-                    }
+                long sequence =
+                        first.state().nextSequence(payees.get(index), HTTP_LANE).join();
+                while (running.getAsBoolean()) {
+                    submit(http, token, signedTransfer(codec, index, sequence++));
                     finals.incrementAndGet();
                 }
             }
         });
+    }
+
+    /** A transfer of a client, as the JSON that the gateway takes. */
+    private String signedTransfer(ContractCodec codec, int client, long sequence) {
+        Transaction body = Transaction.builder(first.chainId(), payees.get(client))
+                .place(HTTP_LANE, sequence)
+                .validUntil(first.now().plus(TRANSACTION_VALIDITY))
+                .call(TokenContract.ID, codec.encode(transfer()))
+                .build();
+        SignedTransaction signed = TransactionCodec.sign(body, List.of(keys.get(client)));
+        Object signature = ValueJson.scalar(signed.witnesses().get(0));
+        return JsonText.compact(
+                Map.of("body", TransactionCodec.encodeBody(body).toHex(), "signatures", List.of(signature)));
+    }
+
+    /** Sends a transaction again for as long as the node is busy, and throws unless it then succeeds. */
+    private static void submit(RawHttp http, String token, String json) throws IOException {
+        String answer;
+        do {
+            answer = http.ask("POST /v1/transactions", "Authorization: Bearer " + token, json);
+        } while (answer.contains("\"BUSY\""));
+        if (!answer.contains("SUCCEEDED")) {
+            throw new IllegalStateException(answer);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.tallystick.benchmarks.soak;
 import static org.tallystick.benchmarks.Output.say;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,8 +12,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.StoreReport;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.FinalChain;
@@ -31,7 +34,18 @@ import picocli.CommandLine;
             "Checks that no acknowledged call is lost, and times each restart."
         })
 final class Kills implements Callable<Integer> {
-    private static final long SLOWEST_NANOS = 5_000_000_000L;
+    private static final Duration MAX_START = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+    private static final int MIN_LIFE_MILLIS = 50;
+    private static final int LIFE_SPREAD_MILLIS = 1_500;
+
+    /**
+     * One life of the node.
+     *
+     * @param startNanos from the start of its process until it was up; {@code Long.MAX_VALUE} if it never was
+     * @param acknowledged the transactions for which it gave a receipt
+     */
+    private record Life(long startNanos, Set<Hash> acknowledged) {}
 
     @CommandLine.Option(
             names = "--dir",
@@ -58,7 +72,6 @@ final class Kills implements Callable<Integer> {
     private final List<Long> starts = new ArrayList<>();
     private long lost;
     private int unclean;
-    private int slow;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -71,32 +84,21 @@ final class Kills implements Callable<Integer> {
         SplittableRandom random = new SplittableRandom(seed);
         StoreReport report = null;
         for (int i = 0; i < kills; i++) {
-            Set<Hash> now = ConcurrentHashMap.newKeySet();
-            long begin = System.nanoTime();
-            AtomicLong up = new AtomicLong();
-            ChildJvm node = cluster.spawn(
-                    0, SoakLedger.process(KilledNode.class, "256m").arguments(i).onLine(line -> {
-                        if (line.equals("UP")) {
-                            up.compareAndSet(0, System.nanoTime());
-                        } else if (line.length() == 64) { // else it was cut short
-                            now.add(Hash.fromHex(line));
-                        }
-                    }));
-            while (up.get() == 0 && node.isAlive()) {
-                TimeUnit.MILLISECONDS.sleep(5);
-            }
-            TimeUnit.MILLISECONDS.sleep(50 + random.nextInt(1_500));
-            cluster.kill(0);
-            long start = up.get() == 0 ? Long.MAX_VALUE : up.get() - begin;
-            starts.add(start);
-            slow += start > SLOWEST_NANOS ? 1 : 0;
-            acknowledged.addAll(now);
-            report = check(cluster, i == kills - 1 ? acknowledged : now);
+            Life life = runAndKill(cluster, i, MIN_LIFE_MILLIS + random.nextInt(LIFE_SPREAD_MILLIS));
+            starts.add(life.startNanos());
+            acknowledged.addAll(life.acknowledged());
+            boolean isLast = i == kills - 1;
+            report = check(cluster, isLast ? acknowledged : life.acknowledged());
             say(
                     "kill %d: up after %.2f s, %d acknowledged, block %d, %s",
-                    i + 1, start / 1e9, now.size(), report.height(), report.clean() ? "clean" : report.toString());
+                    i + 1,
+                    life.startNanos() / 1e9,
+                    life.acknowledged().size(),
+                    report.height(),
+                    report.clean() ? "clean" : report.toString());
         }
         starts.sort(null);
+        long slowestStart = starts.get(starts.size() - 1);
         say(
                 "%d kills: %d acknowledged, %d lost; verification not clean %d times; start p50 %.2f s, max %.2f s; %s",
                 kills,
@@ -104,14 +106,39 @@ final class Kills implements Callable<Integer> {
                 lost,
                 unclean,
                 starts.get(starts.size() / 2) / 1e9,
-                starts.get(starts.size() - 1) / 1e9,
+                slowestStart / 1e9,
                 report);
-        return lost == 0 && unclean == 0 && slow == 0 ? 0 : 1;
+        return ExitStatus.of(lost == 0 && unclean == 0 && slowestStart <= MAX_START.toNanos());
     }
 
+    /** Starts the node, waits until it is up, lets it work for a time, and kills it. */
+    private static Life runAndKill(LocalCluster cluster, int round, int lifeMillis) throws InterruptedException {
+        Set<Hash> receipts = ConcurrentHashMap.newKeySet();
+        long began = System.nanoTime();
+        AtomicLong startNanos = new AtomicLong(Long.MAX_VALUE);
+        Consumer<String> reader = line -> {
+            if (line.equals("UP")) {
+                startNanos.compareAndSet(Long.MAX_VALUE, System.nanoTime() - began);
+            } else if (line.length() == 2 * Hash.SIZE) { // the kill may have cut the last line short
+                receipts.add(Hash.fromHex(line));
+            }
+        };
+        ChildJvm node = cluster.spawn(
+                0, SoakLedger.process(KilledNode.class, "256m").arguments(round).onLine(reader));
+        while (startNanos.get() == Long.MAX_VALUE && node.isAlive()) {
+            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());
+        }
+        TimeUnit.MILLISECONDS.sleep(lifeMillis);
+        cluster.kill(0);
+        return new Life(startNanos.get(), receipts);
+    }
+
+    /** Verifies the whole store, and counts the expected transactions that it lacks. */
     private StoreReport check(LocalCluster cluster, Set<Hash> expected) {
         StoreReport report = LedgerStores.verify(cluster.storage(0), cluster.genesis(), true);
-        unclean += report.clean() ? 0 : 1;
+        if (!report.clean()) {
+            unclean++;
+        }
         try (LedgerStore store =
                 cluster.storage(0).open(GenesisCodec.chainId(cluster.genesis()), FinalChain.SCHEMA_VERSION)) {
             ChainReader reader = new ChainReader(store);
