@@ -48,6 +48,7 @@ shared_archive=
 log_level=off
 
 case "${1:-} ${2:-}" in
+'cluster --help' | 'cluster -h') flags=-Xmx256m ;; # needs no archive
 'cluster '*)
     prepare_fast_start
     if [ -d "$fast" ]; then classpath="$fast/*"; fi

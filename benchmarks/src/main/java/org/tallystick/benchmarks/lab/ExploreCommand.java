@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = {
             "Plays random scenarios under faults, on every processor.",
-            "A scenario that fails is shrunk, and printed as a command that replays it. The exit" + " status is then 1."
+            "A scenario that fails is shrunk, and printed as a command that replays it. The exit status is then 1."
         })
 final class ExploreCommand implements Callable<Integer> {
     @Option(names = "--engine", paramLabel = "ENGINE", description = "One of bft, poa and pow. Default: all, in turn.")

@@ -23,8 +23,7 @@ final class ManifestOptions {
             names = "--network",
             paramLabel = "NETWORK",
             defaultValue = "lan",
-            description =
-                    "One of loopback, lan, wan, and uniform:MIN+EXTRA in nanoseconds." + " Default: ${DEFAULT-VALUE}.")
+            description = "One of loopback, lan, wan, and uniform:MIN+EXTRA in nanoseconds. Default: ${DEFAULT-VALUE}.")
     private String network;
 
     @Option(
