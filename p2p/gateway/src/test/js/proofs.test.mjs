@@ -142,6 +142,12 @@ test('a block needs the finalize votes of three of four validators', async () =>
   await assertBadProof(certifiedBy(certificate(newBlock(FIRST_EPOCH, 2))), /of another block/);
 });
 
+test('a certificate cannot name a signer beyond the validators', async () => {
+  const proof = certificate(FIRST_BLOCK, [...FIRST_EPOCH.validators, newMember('Fifth')]);
+  const withoutFifthSignature = proof.subarray(0, -(2 + 64));
+  await assertBadProof(proofContent(FIRST_BLOCK, { proof: withoutFifthSignature }), /no validator/);
+});
+
 test('validators count only if the epoch before has named them', async () => {
   const usurpers = newEpoch(1, ['Gouda']);
   const theirBlock = newBlock(usurpers, 6);

@@ -90,6 +90,9 @@ function readCertificate(input, header, { epoch, validators }) {
   const block = input.hash();
   checkProven(height === header.height && block === header.hash, 'the certificate is of another block');
   const signers = input.raw(Math.ceil(validators.length / 8));
+  for (let unused = validators.length; unused < 8 * signers.length; unused++) {
+    checkProven(!hasBit(signers, unused), 'the certificate names a signer that is no validator');
+  }
   const votes = validators
     .filter((_, index) => hasBit(signers, index))
     .map((validator) => ({ validator, signature: input.bytes(U16) }));
