@@ -59,6 +59,20 @@ jobs:
           path: '**/target/site/jacoco'
           retention-days: 7
 
+  javascript:
+    name: JavaScript
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: '20'
+          cache: npm
+          cache-dependency-path: .ci/js/package-lock.json
+      - name: Check layout, lint and types, test, and pack
+        run: .ci/javascript
+
   acceptance:
     name: Acceptance tier
     runs-on: ubuntu-latest

@@ -51,6 +51,16 @@ test('index.html names each module, so that the browser asks for all at once', (
   assert.deepEqual([...named, forApplicationsOnly].toSorted(), MODULES.toSorted());
 });
 
+test('the gateway serves each module', () => {
+  const java = new URL('../../main/java/', import.meta.url);
+  const files = readdirSync(java, { recursive: true, encoding: 'utf8' });
+  const list = files.find((file) => file.endsWith('/PageFiles.java'));
+  assert.ok(list);
+  const source = readFileSync(new URL(list, java), 'utf8');
+  const unlisted = MODULES.filter((file) => !source.includes(`"/${file}"`));
+  assert.deepEqual(unlisted, []);
+});
+
 test('a value takes the place of its name, and is not searched for placeholders itself', () => {
   assert.equal(phrase('quotas.use', { used: '{limit}', limit: 2 }).join(''), '{limit} of 2');
   assert.equal(findText('constructor'), undefined);
