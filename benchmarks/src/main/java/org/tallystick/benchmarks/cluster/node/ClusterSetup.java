@@ -61,7 +61,7 @@ public final class ClusterSetup {
             } else {
                 requireSameCluster(directory, engine, nodes);
             }
-            NativeLibrary.unpack(libraries(directory));
+            UnpackedLibraries.unpack(libraries(directory));
             int allAccounts = raiseAccountCount(directory, accounts);
             boolean governed = withPage && engine == ClusterEngine.BFT;
             LocalCluster cluster = found(directory, engine, nodes, governed);

@@ -8,7 +8,7 @@ import org.tallystick.node.cluster.ChildJvm;
 final class NodeCommand {
     private NodeCommand() {}
 
-    /** The command without its arguments; {@code libraries} holds what {@link NativeLibrary} unpacked. */
+    /** The command without its arguments; {@code libraries} holds what {@link UnpackedLibraries} unpacked. */
     static ChildJvm.Command of(Path libraries) {
         ChildJvm.Command command = ChildJvm.command(ClusterNode.class).endsWithItsInput();
         // Small and quick to start: several of these share a machine that may have two cores. The young generation has

@@ -11,8 +11,8 @@ import org.rocksdb.util.Environment;
  * Unpacks the store's native library once for all nodes. Left to itself each process unpacks its own copy of 17 MB, which
  * takes time, and stays behind when the process is killed.
  */
-final class NativeLibrary {
-    private NativeLibrary() {}
+final class UnpackedLibraries {
+    private UnpackedLibraries() {}
 
     /** Unpacks it into a directory, for {@code -Djava.library.path}; does nothing when it is there, or cannot be found. */
     static void unpack(Path directory) throws IOException {
