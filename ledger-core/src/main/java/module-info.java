@@ -33,6 +33,8 @@ module org.tallystick.core {
     exports org.tallystick.spi.transport;
 
     // For the other modules of Tallystick only. Nothing in these packages is promised to stay.
+    exports org.tallystick.internal.attachment to
+            org.tallystick.testkit;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.AttachmentService;
 import org.tallystick.internal.attachment.HolderOptions;
+import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
@@ -43,7 +43,7 @@ public final class LedgerBuilder {
     private final List<Contract<?>> contracts = new ArrayList<>();
     private final List<Signer> furtherKeys = new ArrayList<>();
     private final List<LedgerService> services = new ArrayList<>();
-    private Optional<Supplier<LedgerService>> attachments = Optional.empty();
+    private Optional<Supplier<HolderSetup>> attachments = Optional.empty();
     private final List<Consumer<AttachmentRecords.ErasureOrder>> onErased = new ArrayList<>();
     private final Set<String> holdsFor = new HashSet<>();
     private final Set<String> declaredLosses = new HashSet<>();
@@ -117,10 +117,11 @@ public final class LedgerBuilder {
     public LedgerBuilder attachments(AttachmentStore store, KeyVault vault) {
         Objects.requireNonNull(store, "store");
         Objects.requireNonNull(vault, "vault");
-        attachments = Optional.of(() -> new AttachmentService(
+        attachments = Optional.of(() -> new HolderSetup(
                 store,
                 vault,
                 identity.nodeKey(),
+                SaltSource.SECURE,
                 new HolderOptions(holdsFor, auditInterval, declaredLosses, onErased)));
         return this;
     }
@@ -300,8 +301,8 @@ public final class LedgerBuilder {
                         retention,
                         List.copyOf(onStoreDamage),
                         onHealthChange,
-                        Stream.concat(services.stream(), attachments.stream().map(Supplier::get))
-                                .toList(),
+                        List.copyOf(services),
+                        attachments.map(Supplier::get),
                         true)));
         recoveries.forEach(ledger.governance()::acceptRecovery);
         return ledger;

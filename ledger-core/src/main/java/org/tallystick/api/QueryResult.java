@@ -1,6 +1,7 @@
 package org.tallystick.api;
 
 import java.util.Optional;
+import org.tallystick.contract.Query;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
@@ -52,5 +53,16 @@ public sealed interface QueryResult {
         throw this instanceof Reverted reverted
                 ? new RevertedException(reverted.code(), reverted.message())
                 : new LedgerException("no answer: " + this);
+    }
+
+    /**
+     * The answer as a value, for a result that was asked for with the encoding of a query.
+     *
+     * @param state has the contracts' codecs
+     * @throws RevertedException when the contract rejected the query, with its typed reason
+     * @throws LedgerException when the state asked about is not here, or the answer does not fit the query
+     */
+    default <R> R answerTo(Query<R> query, LedgerState state) {
+        return new TypedQuery<>(state, query).answer(this);
     }
 }

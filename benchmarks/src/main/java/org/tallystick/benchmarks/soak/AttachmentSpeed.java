@@ -16,7 +16,8 @@ import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.internal.attachment.AttachmentContent;
-import org.tallystick.internal.attachment.AttachmentContent.ChunkSource;
+import org.tallystick.internal.attachment.ChunkSource;
+import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.attachment.SealedFiles;
 import org.tallystick.model.Hash;
 import org.tallystick.storage.attachments.FileAttachmentStore;
@@ -84,7 +85,11 @@ final class AttachmentSpeed implements Callable<Integer> {
     /** Stores an attachment of one part, and returns its commitment. */
     private static Hash store(SealedFiles files, byte[] bytes) throws IOException {
         List<Part> parts = List.of(new Part("scan", true, () -> new ByteArrayInputStream(bytes)));
-        return files.put("town", Instant.EPOCH, chunk -> {}, out -> AttachmentContent.write(Hash.ZERO, parts, out))
+        return files.put(
+                        "town",
+                        Instant.EPOCH,
+                        () -> {},
+                        out -> AttachmentContent.write(Hash.ZERO, parts, SaltSource.SECURE, out))
                 .commitment();
     }
 

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.contract.PersonalCodec;
 import org.tallystick.internal.attachment.AttachmentContent;
-import org.tallystick.internal.attachment.AttachmentContent.ChunkSource;
+import org.tallystick.internal.attachment.ChunkSource;
 import org.tallystick.internal.attachment.KeyRing;
 import org.tallystick.internal.attachment.SealedFiles;
 import org.tallystick.internal.crypto.AesGcm;

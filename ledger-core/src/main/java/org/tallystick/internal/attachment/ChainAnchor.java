@@ -1,39 +1,41 @@
 package org.tallystick.internal.attachment;
 
-import java.io.IOException;
 import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.tallystick.api.BlockRef;
 import org.tallystick.model.Hash;
 
 /**
- * The last block on which a node's cursors rest. A store that is replaced while the node runs can come back shorter, or with
- * another history; the same numbers then mean other orders and entries. Thread-safe.
+ * The last block on which a cursor rests. A store that is replaced while the node runs can come back shorter, or with another
+ * history; the same numbers then mean other orders and entries. Thread-safe.
  */
 final class ChainAnchor {
-    /** The node's chain. */
-    interface FinalBlocks {
-        BlockRef head();
 
-        /** Empty if the node has no block at this height. */
-        Optional<Hash> hashAt(long height) throws IOException;
-    }
-
-    private final FinalBlocks chain;
+    private final Supplier<BlockRef> head;
+    private final LongFunction<Optional<Hash>> hashAt;
     private BlockRef last;
     private boolean broken;
 
-    ChainAnchor(FinalBlocks chain) {
-        this.chain = chain;
-        this.last = chain.head();
+    ChainAnchor(AttachmentLink link) {
+        this(link::head, link::hashAt);
+    }
+
+    /** Anchors at the present head; {@code hashAt} is empty for a height at which the node has no block. */
+    ChainAnchor(Supplier<BlockRef> head, LongFunction<Optional<Hash>> hashAt) {
+        this.head = head;
+        this.hashAt = hashAt;
+        this.last = head.get();
     }
 
     /** Whether the chain has only grown since this anchor was made. Once false, always false. */
-    synchronized boolean holds() throws IOException {
-        BlockRef head = chain.head();
-        if (!broken && !head.equals(last)) {
-            broken = head.height() <= last.height()
-                    || !chain.hashAt(last.height()).equals(Optional.of(last.hash()));
-            last = head;
+    synchronized boolean holds() {
+        BlockRef present = head.get();
+        if (!broken && !present.equals(last)) {
+            boolean hasGrown = present.height() > last.height()
+                    && hashAt.apply(last.height()).equals(Optional.of(last.hash()));
+            broken = !hasGrown;
+            last = present;
         }
         return !broken;
     }

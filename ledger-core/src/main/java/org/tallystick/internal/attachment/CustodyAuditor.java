@@ -1,18 +1,18 @@
 package org.tallystick.internal.attachment;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.IntConsumer;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
-import org.tallystick.internal.attachment.AttachmentContent.ChunkSource;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -22,34 +22,46 @@ import org.tallystick.model.Hash;
  * holder is asked later, so that it cannot hold up the audit of the other copies. Thread-safe.
  */
 final class CustodyAuditor {
+
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
     /** A node that restarts more often than its interval must still audit. */
     private static final Duration FIRST_AUDIT = Duration.ofMinutes(10);
 
+    /** Bounds the rate of requests to holders that lack their copies. */
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(10);
+
     /** Six pauses take about a minute. A holder that is slow for longer fails, or slowness would evade the audit. */
     private static final int MAX_POSTPONEMENTS = 6;
 
-    final PayerBacklog unaudited;
-    final AuditFindings findings = new AuditFindings();
+    private enum Verdict {
+        SHOWN,
+        NOT_SHOWN,
+        POSTPONED
+    }
 
-    private final HolderState node;
+    /** The chunk that the other holders must show. */
+    private record Sample(Hash commitment, int index, Bytes bytes) {}
+
+    private final HolderParts parts;
     private final Duration interval;
+    private final PayerBacklog unaudited;
+    private final AuditFindings findings = new AuditFindings();
     private final Executor threads;
-    private final Map<String, IntConsumer> pacers = new ConcurrentHashMap<>();
+    private final Map<String, TransferLimiter.Pace> paceByPayer = new ConcurrentHashMap<>();
     private long nextAudit; // in nanoseconds; guarded by this
 
-    CustodyAuditor(HolderState node, Duration interval) {
-        this.node = node;
+    CustodyAuditor(HolderParts parts, Duration interval) {
+        this.parts = parts;
         this.interval = interval;
-        this.unaudited = new PayerBacklog(SealedFiles.MAX_FILES, LONGEST_PAUSE, node.runtime::nanoTime);
-        this.threads = node.runtime.callbacks("audits");
-        this.nextAudit = node.runtime.nanoTime() + Math.min(interval.toNanos(), FIRST_AUDIT.toNanos());
+        this.unaudited = new PayerBacklog(SealedFiles.MAX_FILES, LONGEST_PAUSE, parts.runtime()::nanoTime);
+        this.threads = parts.runtime().newPool("audits");
+        this.nextAudit = parts.runtime().nanoTime() + Math.min(interval.toNanos(), FIRST_AUDIT.toNanos());
     }
 
     /** True once in each interval; the caller then passes every entry that this node holds to {@link #include}. */
     synchronized boolean beginsAudit() {
-        long now = node.runtime.nanoTime();
+        long now = parts.runtime().nanoTime();
         if (now - nextAudit < 0) {
             return false;
         }
@@ -66,56 +78,86 @@ final class CustodyAuditor {
         findings.put(commitment, List.of());
     }
 
+    void forgetAll() {
+        unaudited.clear();
+        findings.clear();
+    }
+
+    AuditFindings findings() {
+        return findings;
+    }
+
     /** Starts the work that is due, and returns. */
     void dispatch() {
-        unaudited.dispatch(threads, node::mayWork, this::audit);
+        unaudited.dispatch(threads, parts.lease()::isCurrent, this::audit);
     }
 
-    private boolean audit(PayerBacklog.Job job) throws IOException {
+    /** Only the first attempt reads the own copy in full. */
+    private CompletableFuture<Boolean> audit(PayerBacklog.Job job) throws IOException {
         Hash commitment = job.commitment();
-        IntConsumer pacer = pacers.computeIfAbsent(job.payer(), unused -> node.pacer());
-        Optional<HolderState.Duty> duty = node.duty(commitment);
-        List<String> lacking = new ArrayList<>();
-        boolean askedAll = true;
-        if (duty.isPresent()
-                && (job.failures() == 0 ? node.files.verify(commitment, pacer) : node.files.hasSound(commitment))) {
-            ChunkSource own = node.files.source(commitment);
-            int chunks = Math.floorDiv(own.read(0).total() - 1, AttachmentContent.CHUNK) + 1;
-            int index = node.runtime.random().nextInt(chunks);
-            byte[] expected = own.read(index).bytes();
-            for (Custodian holder : duty.get().rules().present()) {
-                try {
-                    if (!node.isSelf(holder) && !shows(holder, commitment, index, expected)) {
-                        lacking.add(holder.organisation());
-                    }
-                } catch (AttachmentClient.TooSlow e) {
-                    askedAll = false;
-                    if (job.failures() >= MAX_POSTPONEMENTS || findings.has(commitment, holder.organisation())) {
-                        lacking.add(holder.organisation());
-                    }
-                }
-            }
+        Optional<RegisterClient.Duty> duty = parts.register().duty(commitment);
+        boolean isFirstAttempt = job.failures() == 0;
+        if (duty.isEmpty()
+                || !(isFirstAttempt
+                        ? parts.files().verify(commitment)
+                        : parts.files().hasSound(commitment))) {
+            return conclude(job, Map.of());
         }
+        ChunkSource own = parts.files().source(commitment);
+        int chunks = Chunk.countFor(own.read(0).total());
+        int index = parts.runtime().random().nextInt(chunks);
+        Sample sample = new Sample(commitment, index, Bytes.wrap(own.read(index).bytes()));
+        TransferLimiter.Pace pace = paceByPayer.computeIfAbsent(
+                job.payer(), unused -> parts.limiter().newPace());
+        return pace.chunks(isFirstAttempt ? chunks : 0)
+                .thenCompose(paced -> askOthers(duty.get().rules().present(), sample))
+                .thenCompose(verdicts -> conclude(job, verdicts));
+    }
+
+    private CompletableFuture<Map<Custodian, Verdict>> askOthers(List<Custodian> holders, Sample sample) {
+        List<Custodian> others = holders.stream()
+                .filter(holder -> !parts.register().isSelf(holder))
+                .toList();
+        Map<Custodian, Verdict> verdicts = new LinkedHashMap<>();
+        return Steps.inSequence(
+                        others, holder -> ask(holder, sample).thenAccept(verdict -> verdicts.put(holder, verdict)))
+                .thenApply(askedAll -> verdicts);
+    }
+
+    private CompletableFuture<Verdict> ask(Custodian holder, Sample sample) {
+        return RemoteChunks.forCopy(parts, holder.node(), sample.commitment(), HolderClient.Patience.SKIP_SLOW)
+                .fetch(sample.index())
+                .thenApply(
+                        chunk -> Bytes.wrap(chunk.bytes()).equals(sample.bytes()) ? Verdict.SHOWN : Verdict.NOT_SHOWN)
+                .exceptionallyCompose(Steps.catching(
+                        IOException.class,
+                        failure -> completedFuture(
+                                failure instanceof HolderClient.TooSlow ? Verdict.POSTPONED : Verdict.NOT_SHOWN)));
+    }
+
+    /** Notes the findings, and completes with whether every holder has passed. */
+    private CompletableFuture<Boolean> conclude(PayerBacklog.Job job, Map<Custodian, Verdict> verdicts) {
+        List<String> lacking = verdicts.keySet().stream()
+                .filter(holder -> hasFailed(job, holder, verdicts.get(holder)))
+                .map(Custodian::organisation)
+                .toList();
+        // A holder may have seen an erasure order before this node has.
         boolean isConfirmed = !lacking.isEmpty()
                 && job.failures() > 0
-                && node.duty(commitment).isPresent();
-        findings.put(commitment, isConfirmed ? lacking : List.of());
-        if (!lacking.isEmpty()) {
-            node.pause(10);
-        }
-        return askedAll && lacking.isEmpty();
+                && parts.register().duty(job.commitment()).isPresent();
+        findings.put(job.commitment(), isConfirmed ? lacking : List.of());
+        boolean allPassed = verdicts.values().stream().allMatch(Verdict.SHOWN::equals);
+        return parts.runtime()
+                .delay(lacking.isEmpty() ? Duration.ZERO : PAUSE_AFTER_FAILURE)
+                .thenApply(paused -> allPassed);
     }
 
-    private boolean shows(Custodian holder, Hash commitment, int index, byte[] expected)
-            throws AttachmentClient.TooSlow {
-        try {
-            ChunkSource theirs = new AttachmentClient(node, false)
-                    .source(holder.node(), AttachmentClient.COPY, commitment, Bytes.EMPTY);
-            return Arrays.equals(theirs.read(index).bytes(), expected);
-        } catch (AttachmentClient.TooSlow e) {
-            throw e;
-        } catch (IOException e) {
-            return false;
-        }
+    private boolean hasFailed(PayerBacklog.Job job, Custodian holder, Verdict verdict) {
+        return switch (verdict) {
+            case SHOWN -> false;
+            case NOT_SHOWN -> true;
+            case POSTPONED ->
+                job.failures() >= MAX_POSTPONEMENTS || findings.has(job.commitment(), holder.organisation());
+        };
     }
 }

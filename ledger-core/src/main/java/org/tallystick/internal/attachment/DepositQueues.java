@@ -1,88 +1,64 @@
 package org.tallystick.internal.attachment;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
 
 /**
  * Deposits that wait, in one queue for each responsible organisation. A deposit waits for that organisation's holders, so each queue
- * has its own workers. Within a queue the senders take turns. Thread-safe.
+ * has its own limit of deposits under way. Within a queue the senders take turns. Thread-safe.
  */
 final class DepositQueues {
+
+    static final int MAX_UNDER_WAY = 4;
+
     private static final int MAX_WAITING = 20_000;
-    private static final int WORKERS = 4;
 
     private static final class Lane {
-        final RoundRobinQueue<AccountId, Runnable> waiting = new RoundRobinQueue<>(MAX_WAITING);
-        int workers;
+        final RoundRobinQueue<AccountId, Steps.FirstStep<?>> waiting = new RoundRobinQueue<>(MAX_WAITING);
+        int underWay;
     }
 
-    private final Supplier<Executor> newThread;
-    private final Map<String, Lane> lanes = new HashMap<>(); // those with workers; guarded by this, as what follows
-    private final Deque<Executor> idleThreads = new ArrayDeque<>();
-    private boolean closed;
+    private final Executor threads;
+    private final Map<String, Lane> lanes = new HashMap<>(); // those with deposits under way; guarded by this
 
-    /** A thread is made when all are busy, and is used again. */
-    DepositQueues(Supplier<Executor> newThread) {
-        this.newThread = newThread;
+    DepositQueues(Executor threads) {
+        this.threads = threads;
     }
 
-    /** Queues a task that does not throw; false if the sender has no room. After {@link #close} the caller runs the task. */
-    boolean offer(String organisation, AccountId sender, Runnable task) {
-        synchronized (this) {
-            if (!closed) {
-                Lane lane = lanes.computeIfAbsent(organisation, unused -> new Lane());
-                boolean isQueued = lane.waiting.offer(sender, task);
-                if (isQueued && lane.workers < WORKERS) {
-                    Executor thread = idleThreads.isEmpty() ? newThread.get() : idleThreads.pop();
-                    thread.execute(() -> work(organisation, lane, thread));
-                    lane.workers++;
-                }
-                return isQueued;
-            }
+    /** Queues a deposit. The future has its outcome, or fails with {@link LedgerBusyException} if the sender has no room. */
+    synchronized <T> CompletableFuture<T> add(String organisation, AccountId sender, Steps.FirstStep<T> deposit) {
+        CompletableFuture<T> outcome = new CompletableFuture<>();
+        Steps.FirstStep<T> reported =
+                () -> Steps.start(deposit).whenComplete((value, failure) -> Steps.settle(outcome, value, failure));
+        Lane lane = lanes.computeIfAbsent(organisation, unused -> new Lane());
+        if (!lane.waiting.offer(sender, reported)) {
+            return failedFuture(new LedgerBusyException("too many attachments of this account wait"));
         }
-        task.run();
-        return true;
+        if (lane.underWay < MAX_UNDER_WAY) {
+            lane.underWay++;
+            beginNext(organisation, lane);
+        }
+        return outcome;
     }
 
-    private void work(String organisation, Lane lane, Executor thread) {
-        Optional<Runnable> task = next(organisation, lane, thread);
-        while (task.isPresent()) {
-            task.get().run();
-            task = next(organisation, lane, thread);
+    /** Gives a place that has become free to the next deposit, if one waits. */
+    private synchronized void beginNext(String organisation, Lane lane) {
+        Optional<Steps.FirstStep<?>> next = lane.waiting.poll();
+        if (next.isPresent()) {
+            threads.execute(
+                    () -> Steps.start(next.get()).whenComplete((value, failure) -> beginNext(organisation, lane)));
+            return;
         }
-    }
-
-    /** Empty ends the worker. */
-    private synchronized Optional<Runnable> next(String organisation, Lane lane, Executor thread) {
-        Optional<Runnable> task = lane.waiting.poll();
-        if (task.isEmpty()) {
-            idleThreads.push(thread);
-            lane.workers--;
-            if (lane.workers == 0) {
-                lanes.remove(organisation);
-            }
-        }
-        return task;
-    }
-
-    /** Runs the waiting tasks on this thread; they must fail at once by now. Does not wait for those under way. */
-    void close() {
-        List<Lane> open;
-        synchronized (this) {
-            closed = true;
-            open = List.copyOf(lanes.values());
-        }
-        for (Lane lane : open) {
-            for (Optional<Runnable> task = lane.waiting.poll(); task.isPresent(); task = lane.waiting.poll()) {
-                task.get().run();
-            }
+        lane.underWay--;
+        if (lane.underWay == 0) {
+            lanes.remove(organisation);
         }
     }
 }

@@ -1,25 +1,13 @@
 package org.tallystick.internal.attachment;
 
+import static org.tallystick.internal.attachment.Steps.compute;
+
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.codec.CanonicalReader;
-import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
-import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
@@ -28,204 +16,122 @@ import org.tallystick.contract.PersonalCodec;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
-import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
-import org.tallystick.contract.attachments.AttachmentRecords.Register;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
-import org.tallystick.model.TransactionSignature;
 
-/** Custody: stores a new attachment, offers it to the other holders, and takes what they offer. Thread-safe. */
+/** Deposits the application's attachments: stores each at this node, and has enough holders sign for it. Thread-safe. */
 final class Depositor {
-    private static final int MAX_UNNAMED_OF_ACCOUNT = 500;
-    private static final long MAX_UNNAMED_BYTES_OF_ACCOUNT = 128L << 20;
-    private static final int ACCOUNTS_A_NODE = 8;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration CONSENT_TIME = Duration.ofSeconds(20);
 
-    private final HolderState node;
-    private final Set<String> holdsFor;
-    private final IntConsumer pacer;
-    private final Map<Hash, ClassRules> offered = new ConcurrentHashMap<>();
+    private final HolderParts parts;
+    private final ConsentWaiter consent;
+    private final CustodyCollector collector;
+    private final UnnamedDeposits unnamed;
+    private final TransferLimiter.Pace pace;
 
-    Depositor(HolderState node, Set<String> holdsFor) {
-        this.node = node;
-        this.holdsFor = holdsFor;
-        this.pacer = node.pacer();
+    Depositor(HolderParts parts, ConsentWaiter consent, CustodyCollector collector, UnnamedDeposits unnamed) {
+        this.parts = parts;
+        this.consent = consent;
+        this.collector = collector;
+        this.unnamed = unnamed;
+        this.pace = parts.limiter().newPace();
     }
 
-    boolean wasOffered(Hash commitment, NodeId to) {
-        return Optional.ofNullable(offered.get(commitment))
-                .filter(rules -> rules.isHeldBy(to.key()))
-                .isPresent();
+    CompletableFuture<Deposit> deposit(AccountId sender, Attachment.Undeposited draft) {
+        String responsible = draft.organisation().orElseGet(this::ownOrganisation);
+        DataClass dataClass = new DataClass(
+                responsible,
+                draft.value().getClass().getAnnotation(Personal.class).value());
+        return consent.rulesOnce(dataClass, rules -> isHolder(rules) && hasEnoughHolders(rules, dataClass))
+                .thenCompose(rules -> {
+                    requireHolders(rules, dataClass);
+                    return parts.lease()
+                            .whenCurrent()
+                            .thenApply(compute(current -> store(termsOf(sender, draft, dataClass), draft.value())))
+                            .thenCompose(unsigned -> collectCustody(unsigned, rules));
+                });
     }
 
-    Deposit deposit(AccountId sender, Attachment.Undeposited draft) throws IOException, MalformedException {
-        Class<?> type = draft.value().getClass();
-        String own = node.ownOrganisation().orElse("");
-        DataClass of = new DataClass(
-                draft.organisation().isPresent() ? draft.organisation().get() : own,
-                type.getAnnotation(Personal.class).value());
-        ClassRules rules = awaitConsent(of, now -> now.isHeldBy(node.key.publicKey()) && hasEnoughHolders(now, of));
-        if (!rules.isHeldBy(node.key.publicKey())) {
-            throw new LedgerException("this node is no holder of " + of.name() + " of " + of.organisation()
-                    + "; send the call through one" + withoutConsent(rules));
-        } else if (!rules.invited().isEmpty() && !hasEnoughHolders(rules, of)) {
-            throw new LedgerBusyException(
-                    "too few nodes hold " + of.name() + " of " + of.organisation() + withoutConsent(rules));
+    private String ownOrganisation() {
+        return parts.register().ownOrganisation().orElse("");
+    }
+
+    private boolean isHolder(ClassRules rules) {
+        return rules.isHeldBy(parts.register().self());
+    }
+
+    private static boolean hasEnoughHolders(ClassRules rules, DataClass dataClass) {
+        List<PublicKey> present = rules.present().stream().map(Custodian::node).toList();
+        return rules.isCustody(present, dataClass.organisation());
+    }
+
+    private void requireHolders(ClassRules rules, DataClass dataClass) {
+        String name = dataClass.name() + " of " + dataClass.organisation();
+        if (!isHolder(rules)) {
+            throw new LedgerException(
+                    "this node is no holder of " + name + "; send the call through one" + adviceOnConsent(rules));
+        } else if (!rules.invited().isEmpty() && !hasEnoughHolders(rules, dataClass)) {
+            throw new LedgerBusyException("too few nodes hold " + name + adviceOnConsent(rules));
         }
-        node.awaitCurrent();
-        List<?> payer = requireQuota(node.ledger.nodeId(), sender);
-        DepositTerms terms = new DepositTerms(
-                type.getSimpleName(),
-                of,
+    }
+
+    private static String adviceOnConsent(ClassRules rules) {
+        if (rules.invited().isEmpty()) {
+            return "";
+        }
+        return ". The nodes of "
+                + rules.invited().stream().map(Custodian::organisation).toList()
+                + " have not consented; their operators do that with the setting hold-for (in Java:"
+                + " LedgerBuilder.holdFor)";
+    }
+
+    private DepositTerms termsOf(AccountId sender, Attachment.Undeposited draft, DataClass dataClass) {
+        return new DepositTerms(
+                draft.value().getClass().getSimpleName(),
+                dataClass,
                 draft.subject().orElse(sender),
                 sender,
                 draft.replaces(),
-                node.ledger.now().plus(AttachmentsContract.DEPOSIT_TIME));
-        List<Part> parts = PersonalCodec.of(type).parts(draft.value());
-        Deposit bare = new Deposit(
-                terms,
-                node.files
-                        .put(own, terms.validUntil(), pacer, out -> AttachmentContent.write(terms.hash(), parts, out))
-                        .root(),
-                List.of());
-        node.unnamed.put(bare.commitment(), payer);
+                parts.link().now().plus(AttachmentsContract.DEPOSIT_TIME));
+    }
+
+    /** Writes the file, and returns its deposit without signatures. */
+    private Deposit store(DepositTerms terms, Record value) throws IOException {
+        UnnamedDeposits.Origin origin =
+                new UnnamedDeposits.Origin(new NodeId(parts.register().self()), terms.depositor());
+        unnamed.requireQuota(origin);
+        List<Part> fields = fieldsOf(value);
+        AttachmentContent content = parts.files()
+                .put(
+                        ownOrganisation(),
+                        terms.validUntil(),
+                        parts.runtime()::requireOpen,
+                        out -> AttachmentContent.write(
+                                terms.hash(), fields, parts.store().salts(), out));
+        unnamed.add(content.commitment(), origin);
+        return new Deposit(terms, content.root(), List.of());
+    }
+
+    private static List<Part> fieldsOf(Record value) throws IOException {
         try {
-            return new Deposit(terms, bare.root(), node.await(collect(bare, rules)));
-        } catch (LedgerBusyException e) { // no call can name it
-            node.files.erase(List.of(bare.commitment()));
-            node.unnamed.remove(bare.commitment());
-            throw e;
+            return PersonalCodec.of(value.getClass()).parts(value);
+        } catch (MalformedException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
-    /** The nodes that a new class names need a moment to check in. A node that will not hold the class does not wait. */
-    private ClassRules awaitConsent(DataClass of, Predicate<ClassRules> suffices) throws IOException {
-        long start = node.runtime.nanoTime();
-        ClassRules rules = node.rules(of);
-        while (!suffices.test(rules)
-                && !rules.invited().isEmpty()
-                && (rules.isHeldBy(node.key.publicKey()) || willHold(rules, of))
-                && node.runtime.nanoTime() - start < CONSENT_TIME.toNanos()) {
-            node.pause(50);
-            rules = node.rules(of);
-        }
-        return rules;
-    }
-
-    private boolean willHold(ClassRules rules, DataClass of) {
-        return rules.invited().stream()
-                .filter(node::isSelf)
-                .anyMatch(self -> self.organisation().equals(of.organisation())
-                        || holdsFor.contains(of.organisation())
-                        || holdsFor.contains(AttachmentsContract.EVERY_ORGANISATION));
-    }
-
-    private static boolean hasEnoughHolders(ClassRules rules, DataClass of) {
-        return rules.isCustody(rules.present().stream().map(Custodian::node).toList(), of.organisation());
-    }
-
-    private static String withoutConsent(ClassRules rules) {
-        return rules.invited().isEmpty()
-                ? ""
-                : ". The nodes of "
-                        + rules.invited().stream().map(Custodian::organisation).toList()
-                        + " have not consented; their operators do that with the setting hold-for (in Java:"
-                        + " LedgerBuilder.holdFor)";
-    }
-
-    /** Completes with the first signatures that suffice; the other holders go on copying. */
-    private CompletableFuture<List<TransactionSignature>> collect(Deposit bare, ClassRules rules) {
-        byte[] message = bare.message(node.ledger.chainId()).toArray();
-        CanonicalWriter offer =
-                new CanonicalWriter(512).u8(AttachmentClient.OFFER).raw(codec().encode(new Register(bare, "", "")));
-        Map<PublicKey, TransactionSignature> signed = new ConcurrentSkipListMap<>();
-        Queue<String> failures = new ConcurrentLinkedQueue<>();
-        CompletableFuture<List<TransactionSignature>> enough = new CompletableFuture<>();
-        offered.put(bare.commitment(), rules);
-        CompletableFuture.allOf(rules.present().stream()
-                        .map(holder -> (node.isSelf(holder)
-                                        ? CompletableFuture.completedFuture(node.key.sign(message))
-                                        : node.channel.ask(new NodeId(holder.node()), offer, PATIENCE))
-                                .whenComplete((signature, fault) -> {
-                                    if (fault != null) {
-                                        failures.add(holder.organisation() + ": "
-                                                + fault.getCause().getMessage());
-                                    } else if (!enough.isDone()
-                                            && (node.isSelf(holder)
-                                                    || node.verifier.verify(holder.node(), message, signature))) {
-                                        signed.put(holder.node(), new TransactionSignature(holder.node(), signature));
-                                        if (rules.isCustody(
-                                                signed.keySet(),
-                                                bare.terms().dataClass().organisation())) {
-                                            enough.complete(List.copyOf(signed.values()));
-                                        }
-                                    }
-                                }))
-                        .toArray(CompletableFuture<?>[]::new))
-                .whenComplete((all, fault) -> {
-                    offered.remove(bare.commitment());
-                    enough.completeExceptionally(
-                            new LedgerBusyException("too few holders took the attachment " + failures));
-                });
-        return enough;
-    }
-
-    private ContractCodec codec() {
-        return node.ledger.state().codec(Register.class);
-    }
-
-    /** Copies an attachment from the holder that offers it, and signs for it. */
-    Bytes takeCustody(NodeId from, CanonicalReader in, IntConsumer ofPeer) throws IOException, MalformedException {
-        if (!(codec().call(in.raw("offer", in.remaining())) instanceof Register offer)) {
-            throw new MalformedException("no offer");
-        }
-        DepositTerms terms = offer.deposit().terms();
-        ClassRules rules = awaitConsent(
-                terms.dataClass(),
-                now -> now.isHeldBy(node.key.publicKey())
-                        && now.invited().stream()
-                                .noneMatch(other -> other.node().equals(from.key())));
-        Duration left = Duration.between(node.ledger.now(), terms.validUntil());
-        if (!rules.isHeldBy(from.key())
-                || !rules.isHeldBy(node.key.publicKey())
-                || left.isNegative()
-                || left.compareTo(AttachmentsContract.DEPOSIT_TIME.plusMinutes(5)) > 0) {
-            throw new IOException("one of the two nodes is no holder of this class, or their clocks differ");
-        }
-        List<?> payer = requireQuota(from, terms.depositor());
-        // The offering node pays, or one holder of a class could use up the share of the class's organisation.
-        String offerer = node.organisationOf(from.key(), node.members())
-                .orElseThrow(() -> new IOException("your node is no member"));
-        new AttachmentClient(node).copy(from.key(), offer.deposit().commitment(), offerer, terms.validUntil(), ofPeer);
-        node.unnamed.putIfAbsent(offer.deposit().commitment(), payer);
-        if (node.ask(new EntryOf(offer.deposit().commitment())).isPresent()) {
-            node.unnamed.remove(offer.deposit().commitment());
-        }
-        return node.key.sign(offer.deposit().message(node.ledger.chainId()).toArray());
-    }
-
-    private List<?> requireQuota(NodeId through, AccountId sender) {
-        List<?> payer = List.of(through, sender);
-        for (int times : List.of(1, ACCOUNTS_A_NODE)) {
-            LongSummaryStatistics used = node.unnamed.entrySet().stream()
-                    .filter(one -> times == 1
-                            ? one.getValue().equals(payer)
-                            : one.getValue().contains(through))
-                    .flatMap(one -> node.files.find(one.getKey()).stream())
-                    .mapToLong(SealedFiles.SealedFile::size)
-                    .summaryStatistics();
-            if (used.getCount() >= (long) times * MAX_UNNAMED_OF_ACCOUNT
-                    || used.getSum() >= times * MAX_UNNAMED_BYTES_OF_ACCOUNT) {
-                throw new LedgerBusyException(
-                        "an account may have 500 attachments and 128 MiB that no final call names, and a node eight times as much");
-            }
-        }
-        return payer;
+    private CompletableFuture<Deposit> collectCustody(Deposit unsigned, ClassRules rules) {
+        Hash commitment = unsigned.commitment();
+        return pace.file(parts.files().find(commitment).map(SealedFile::size).orElse(0L))
+                .thenCompose(paced -> collector.collect(unsigned, rules))
+                .thenApply(custody -> new Deposit(unsigned.terms(), unsigned.root(), custody))
+                .exceptionallyCompose(Steps.catching(LedgerBusyException.class, tooFew -> {
+                    parts.files().erase(List.of(commitment)); // no call can name it
+                    unnamed.remove(commitment);
+                    throw tooFew;
+                }));
     }
 }

@@ -1,10 +1,14 @@
 package org.tallystick.internal.attachment;
 
+import static org.tallystick.internal.attachment.Steps.step;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
@@ -12,21 +16,35 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
-import org.tallystick.spi.storage.KeyVault;
 
 /**
- * A node's files, keys and log, once they are known to be the ones that it last used. Three parts witness one another: the vault's
- * root key names the index of the keys, the index has the store's label, and the ledger has the last label that the node has
- * signed. A {@link StoreWitness} covers what has happened since. Nothing is written while they disagree, unless the operator has declared the loss. For one thread at a time.
+ * A node's files, keys and log, once they are known to be the ones that it last used. Three parts witness one another:
+ *
+ * <ul>
+ *   <li>The vault's root key names the index of the keys.
+ *   <li>The index has the store's label.
+ *   <li>The ledger has the last label that the node has signed.
+ * </ul>
+ *
+ * <p>A {@link StoreWitness} covers what has happened since. Nothing is written while they disagree, unless the operator has
+ * declared the loss. One check-in at a time.
  */
-record HolderStore(SealedFiles files, ReadingLog log, DerivedPlaces derived, Hash owner, Set<String> declaredLosses) {
+record HolderStore(
+        SealedFiles files,
+        ReadingLog log,
+        DerivedPlaces derived,
+        Hash owner,
+        Set<String> declaredLosses,
+        SaltSource salts) {
+
     /** The register, as far as a store deals with it. */
     interface Registry {
-        /** Returns when the call is final; false if it reverted because the ledger has recorded another store. */
-        boolean accepts(CheckIn call) throws IOException;
+
+        /** Completes when the call is final; with false if it reverted because the ledger has recorded another store. */
+        CompletableFuture<Boolean> accepts(CheckIn call);
 
         /** The mark that the ledger has of this node. */
-        StoreMark recorded() throws IOException;
+        StoreMark recorded();
     }
 
     /**
@@ -37,77 +55,85 @@ record HolderStore(SealedFiles files, ReadingLog log, DerivedPlaces derived, Has
      * @throws StoreLoss if a part is absent or older, and its code is not among the declared ones
      */
     static HolderStore open(
-            AttachmentStore store,
-            KeyVault vault,
-            StoreWitness.Note note,
-            Hash owner,
-            StoreMark recorded,
-            Set<String> declaredLosses,
-            Supplier<Instant> clock)
+            HolderSetup setup, WitnessNote note, Hash owner, StoreMark recorded, Supplier<Instant> clock)
             throws IOException {
-        Map<String, Long> found = store.open();
-        StoreWitness witness = new StoreWitness(store, found, note);
-        VolumeShares shares = new VolumeShares(store);
-        ReadingLog log = new ReadingLog(store, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, clock);
+        AttachmentStore volume = setup.store();
+        Set<String> declared = setup.options().declaredLosses();
+        Map<String, Long> found = volume.open();
+        StoreWitness witness = new StoreWitness(volume, found, note);
+        VolumeShares shares = new VolumeShares(volume);
+        ReadingLog log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, clock);
+
         KeyRing ring;
         try {
-            ring = new KeyRing(store, vault, found);
+            ring = new KeyRing(volume, setup.vault(), found);
         } catch (StoreLoss loss) {
-            loss.throwUnlessIn(declaredLosses);
+            loss.throwUnlessIn(declared);
             log.restart();
-            ring = KeyRing.replacingLost(store, vault, found, StoreLabel.afterLoss(owner));
+            ring = KeyRing.replacingLost(volume, setup.vault(), found, StoreLabel.afterLoss(owner, setup.salts()));
         }
         StoreLabel label = ring.label();
         if (!label.isNone() && !label.owner().equals(owner)) {
             throw new IOException("they belong to another node or ledger; give this node its own directory and vault");
         }
-        boolean isComparable = label.isNone() || label.mark().id().equals(recorded.id());
-        if (isComparable && !label.mark().continues(recorded)) {
-            StoreLoss.of(recorded).throwUnlessIn(declaredLosses);
+
+        Optional<StoreLoss> lostFiles = lossOfFiles(label, recorded, witness);
+        if (lostFiles.isPresent()) {
+            lostFiles.get().throwUnlessIn(declared);
             log.restart();
-            ring.relabel(StoreLabel.afterLoss(owner));
-        } else if (witness.missesFiles(label.mark().id())) {
-            StoreLoss.olderCopyOf(label.mark()).throwUnlessIn(declaredLosses);
-            log.restart();
-            ring.relabel(StoreLabel.afterLoss(owner));
+            ring.relabel(StoreLabel.afterLoss(owner, setup.salts()));
         } else if (!label.isNone()
                 && (!log.isIntact() || witness.missesReadings(label.mark().id(), log))) {
             new StoreLoss("files of the log of readings (log-*) are missing or cut short", "log " + label.mark())
-                    .throwUnlessIn(declaredLosses);
+                    .throwUnlessIn(declared);
             log.restart();
         }
-        DerivedPlaces derived = new DerivedPlaces(store, found, declaredLosses);
+
+        DerivedPlaces derived = new DerivedPlaces(volume, found, declared);
         if (!derived.isStored() && !ring.label().isNone() && !ring.label().lossDeclared()) {
             new StoreLoss("the file " + DerivedPlaces.FILE + " is missing or damaged", "derived " + label.mark())
-                    .throwUnlessIn(declaredLosses);
+                    .throwUnlessIn(declared);
         }
-        return new HolderStore(
-                new SealedFiles(store, ring, witness, shares, found), log, derived, owner, declaredLosses);
+        SealedFiles files = new SealedFiles(volume, ring, witness, shares, found);
+        return new HolderStore(files, log, derived, owner, declared, setup.salts());
+    }
+
+    /** A store with another id than the recorded one may be its successor, which the node's chain does not have yet. */
+    private static Optional<StoreLoss> lossOfFiles(StoreLabel label, StoreMark recorded, StoreWitness witness) {
+        boolean isComparable = label.isNone() || label.mark().id().equals(recorded.id());
+        if (isComparable && !label.mark().continues(recorded)) {
+            return Optional.of(StoreLoss.of(recorded));
+        } else if (witness.missesFiles(label.mark().id())) {
+            return Optional.of(StoreLoss.olderCopyOf(label.mark()));
+        }
+        return Optional.empty();
     }
 
     /**
-     * Has the ledger accept this store and the node's consent. When this returns, the node has every earlier block.
-     *
-     * @throws StoreLoss if the ledger has recorded another store, and that loss has not been declared
+     * Has the ledger accept this store and the node's consent. When this completes, the node has every earlier block. It fails
+     * with {@link StoreLoss} if the ledger has recorded another store, and that loss has not been declared.
      */
-    void checkIn(Registry registry, List<String> holdsFor) throws IOException {
+    CompletableFuture<Void> checkIn(Registry registry, List<String> holdsFor) throws IOException {
         files.requirePresent();
         StoreLabel label = files.label();
-        if (!registry.accepts(new CheckIn(label.mark(), label.lossDeclared(), holdsFor))) {
-            StoreLoss.of(registry.recorded()).throwUnlessIn(declaredLosses);
-            log.restart();
-            files.relabel(StoreLabel.afterLoss(owner));
-            checkIn(registry, holdsFor);
-        }
+        return registry.accepts(new CheckIn(label.mark(), label.lossDeclared(), holdsFor))
+                .thenCompose(step(accepted -> accepted ? Steps.done() : checkInAfterLoss(registry, holdsFor)));
+    }
+
+    private CompletableFuture<Void> checkInAfterLoss(Registry registry, List<String> holdsFor) throws IOException {
+        StoreLoss.of(registry.recorded()).throwUnlessIn(declaredLosses);
+        log.restart();
+        files.relabel(StoreLabel.afterLoss(owner, salts));
+        return checkIn(registry, holdsFor);
     }
 
     /** Makes every copy of the store that exists now an older one. Only after {@link #checkIn}, or an old copy would catch up. */
-    void advance(Registry registry, List<String> holdsFor) throws IOException {
+    CompletableFuture<Void> advance(Registry registry, List<String> holdsFor) throws IOException {
         files.requirePresent();
         log.begin();
         derived.begin();
-        files.relabel(files.label().next(owner));
-        checkIn(registry, holdsFor);
+        files.relabel(files.label().next(owner, salts));
+        return checkIn(registry, holdsFor);
     }
 
     /** Logs a reading, on this store and no other, in an organisation's share of the log. */

@@ -50,7 +50,7 @@ public final class KeyRing {
         this(store, vault);
         note(found);
         load();
-        if (root.isEmpty() && found.keySet().stream().anyMatch(name -> name.startsWith(SealedFiles.PREFIX))) {
+        if (root.isEmpty() && found.keySet().stream().anyMatch(name -> name.startsWith(SealedFile.PREFIX))) {
             throw new StoreLoss(
                     "there are attachments, but the vault has no root key", "files " + new TreeSet<>(found.keySet()));
         }

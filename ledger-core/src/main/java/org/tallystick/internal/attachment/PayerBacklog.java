@@ -1,8 +1,9 @@
 package org.tallystick.internal.attachment;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,9 @@ import org.tallystick.model.SafeText;
 final class PayerBacklog {
     private static final Logger LOG = LoggerFactory.getLogger(PayerBacklog.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    /** Keeps a doubled pause within a long. */
+    private static final int MAX_DOUBLINGS = 20;
+
     private static final Duration LATE = Duration.ofSeconds(5);
 
     /** An attachment in a queue; {@code dueAt} is in nanoseconds. */
@@ -35,15 +39,15 @@ final class PayerBacklog {
 
     /** The work for one attachment. */
     interface Attempt {
-        /** Returns whether the job is finished. Otherwise, also after an exception, it is tried again after a pause. */
-        boolean run(Job job) throws IOException;
+        /** Completes with whether the job is finished. Otherwise, also after a failure, it is tried again after a pause. */
+        CompletableFuture<Boolean> run(Job job) throws IOException;
     }
 
     private static final class Lane {
         final NavigableSet<Job> jobs =
                 new TreeSet<>(Comparator.comparingLong(Job::dueAt).thenComparing(Job::commitment));
         long failing;
-        CompletableFuture<Void> worker = CompletableFuture.completedFuture(null);
+        boolean hasWorker;
     }
 
     private final int capacity;
@@ -123,45 +127,51 @@ final class PayerBacklog {
      * @param mayWork asked before each job; false ends the worker
      */
     void dispatch(Executor threads, BooleanSupplier mayWork, Attempt attempt) {
-        List<Runnable> workers = new ArrayList<>();
-        synchronized (this) {
-            for (Lane lane : lanes.values()) {
-                if (lane.worker.isDone() && due(lane).isPresent()) {
-                    CompletableFuture<Void> ended = new CompletableFuture<>();
-                    lane.worker = ended;
-                    workers.add(() -> work(lane, threads, mayWork, attempt, ended));
-                }
-            }
-        }
-        workers.forEach(threads::execute);
-    }
-
-    /** One task for each job, since the runtime warns of a task that runs for long. */
-    private void work(
-            Lane lane, Executor threads, BooleanSupplier mayWork, Attempt attempt, CompletableFuture<Void> ended) {
-        boolean goesOn = false;
-        try {
-            Optional<Job> job = due(lane);
-            if (job.isPresent() && mayWork.getAsBoolean()) {
-                settle(job.get(), succeeds(attempt, job.get()));
-                threads.execute(() -> work(lane, threads, mayWork, attempt, ended));
-                goesOn = true;
-            }
-        } finally {
-            if (!goesOn) {
-                ended.complete(null);
-            }
+        for (Lane lane : claimDueLanes()) {
+            threads.execute(() -> work(lane, threads, mayWork, attempt));
         }
     }
 
-    private static boolean succeeds(Attempt attempt, Job job) {
-        try {
-            return attempt.run(job);
-        } catch (IOException | RuntimeException e) {
-            LOG.debug(
-                    "the work for the attachment {} failed, and is tried again", job.commitment(), SafeText.thrown(e));
-            return false;
+    private synchronized List<Lane> claimDueLanes() {
+        List<Lane> claimed = lanes.values().stream()
+                .filter(lane -> !lane.hasWorker && due(lane).isPresent())
+                .toList();
+        claimed.forEach(lane -> lane.hasWorker = true);
+        return claimed;
+    }
+
+    private synchronized void release(Lane lane) {
+        lane.hasWorker = false;
+    }
+
+    /** Does the next job of a queue, and then hands the one after it to a new task. */
+    private void work(Lane lane, Executor threads, BooleanSupplier mayWork, Attempt attempt) {
+        Steps.start(() -> doNextJob(lane, mayWork, attempt)).whenComplete((hasWorked, failure) -> {
+            if (failure == null && hasWorked) {
+                threads.execute(() -> work(lane, threads, mayWork, attempt));
+            } else {
+                release(lane);
+            }
+        });
+    }
+
+    /** Completes with false if there is nothing to do now. */
+    private CompletableFuture<Boolean> doNextJob(Lane lane, BooleanSupplier mayWork, Attempt attempt) {
+        Optional<Job> next = due(lane);
+        if (next.isEmpty() || !mayWork.getAsBoolean()) {
+            return completedFuture(false);
         }
+        Job job = next.get();
+        return Steps.start(() -> attempt.run(job)).handle((isFinished, failure) -> {
+            if (failure != null) {
+                LOG.debug(
+                        "the work for the attachment {} failed, and is tried again",
+                        job.commitment(),
+                        SafeText.thrown(failure));
+            }
+            settle(job, failure == null && isFinished);
+            return true;
+        });
     }
 
     private synchronized Optional<Job> due(Lane lane) {
@@ -172,14 +182,9 @@ final class PayerBacklog {
 
     private synchronized void settle(Job job, boolean finished) {
         if (remove(job.commitment()) && !finished) {
-            long pause = Math.min(FIRST_PAUSE.toNanos() << Math.min(job.failures(), 20), longestPause.toNanos());
+            long pause =
+                    Math.min(FIRST_PAUSE.toNanos() << Math.min(job.failures(), MAX_DOUBLINGS), longestPause.toNanos());
             insert(new Job(job.payer(), job.commitment(), nanoTime.getAsLong() + pause, job.failures() + 1));
         }
-    }
-
-    /** Completes when the present workers have ended. */
-    synchronized CompletableFuture<Void> idle() {
-        return CompletableFuture.allOf(
-                lanes.values().stream().map(lane -> lane.worker).toArray(CompletableFuture<?>[]::new));
     }
 }

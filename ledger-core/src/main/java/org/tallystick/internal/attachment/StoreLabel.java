@@ -1,9 +1,11 @@
 package org.tallystick.internal.attachment;
 
 import java.nio.ByteBuffer;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
-import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 
 /**
  * Says whose a store is and how old. It stands in the index of the keys, so it changes together with the root key.
@@ -16,12 +18,19 @@ record StoreLabel(Hash owner, StoreMark mark, boolean lossDeclared) {
     static final StoreLabel NONE = new StoreLabel(Hash.ZERO, StoreMark.NONE, false);
     static final int SIZE = 2 * Hash.SIZE + Long.BYTES + 1;
 
-    static StoreLabel afterLoss(Hash owner) {
-        return new StoreLabel(owner, firstMark(), true);
+    /** The owner of the stores of a node on a chain. */
+    static Hash ownerOf(Hash chainId, PublicKey node) {
+        return Sha256.hash(
+                new CanonicalWriter(SIZE).hash(chainId).publicKey(node).toArray());
     }
 
-    private static StoreMark firstMark() {
-        return new StoreMark(Hash.of(AesGcm.random(Hash.SIZE)), 1);
+    /** The label of a store that replaces a lost one. */
+    static StoreLabel afterLoss(Hash owner, SaltSource ids) {
+        return new StoreLabel(owner, firstMark(ids), true);
+    }
+
+    private static StoreMark firstMark(SaltSource ids) {
+        return new StoreMark(ids.next(), 1);
     }
 
     boolean isNone() {
@@ -29,8 +38,9 @@ record StoreLabel(Hash owner, StoreMark mark, boolean lossDeclared) {
     }
 
     /** The label that follows, once the ledger has accepted this one. */
-    StoreLabel next(Hash ofNode) {
-        return new StoreLabel(ofNode, isNone() ? firstMark() : new StoreMark(mark.id(), mark.generation() + 1), false);
+    StoreLabel next(Hash ofNode, SaltSource ids) {
+        StoreMark next = isNone() ? firstMark(ids) : new StoreMark(mark.id(), mark.generation() + 1);
+        return new StoreLabel(ofNode, next, false);
     }
 
     byte[] encode() {

@@ -3,7 +3,6 @@ package org.tallystick.internal.attachment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Optional;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
 
@@ -14,25 +13,6 @@ import org.tallystick.spi.storage.AttachmentStore;
  */
 final class StoreWitness {
     private static final String COUNTER = "file-count";
-
-    /** One record that is kept apart from volume and vault. */
-    interface Note {
-        /** For a store that no node uses. */
-        Note NONE = new Note() {
-            @Override
-            public Optional<byte[]> read() {
-                return Optional.empty();
-            }
-
-            @Override
-            public void write(byte[] value) {}
-        };
-
-        Optional<byte[]> read() throws IOException;
-
-        /** Durable when this returns. */
-        void write(byte[] value) throws IOException;
-    }
 
     /** Of the store with an id: the number of files ever stored, the day of the last reading, and that day's number of lines. */
     private record Seen(Hash store, long files, long day, long lines) {
@@ -54,11 +34,11 @@ final class StoreWitness {
     }
 
     private final AttachmentStore volume;
-    private final Note note;
+    private final WitnessNote note;
     private long files; // as the volume counts them; guarded by this, as what follows
     private Seen seen;
 
-    StoreWitness(AttachmentStore volume, Map<String, Long> found, Note note) throws IOException {
+    StoreWitness(AttachmentStore volume, Map<String, Long> found, WitnessNote note) throws IOException {
         this.volume = volume;
         this.note = note;
         this.files = found.getOrDefault(COUNTER, 0L) == Long.BYTES ? readCounter() : 0;

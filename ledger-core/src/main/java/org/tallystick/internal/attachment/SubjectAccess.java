@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.api.LedgerAttachments.Holding;
 import org.tallystick.api.LedgerAttachments.Reading;
-import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
@@ -27,80 +26,73 @@ import org.tallystick.model.PublicKey;
  * with holders that stall. So all holders are asked at once, and none about a class that this node does not hold. For one request.
  */
 final class SubjectAccess {
+
     /** Each organisation has an answer of its own, so that its readings cannot push out those of another. */
     private record Question(PublicKey holder, String organisation) {}
 
-    private final HolderState node;
+    private final HolderParts parts;
     private final Map<DataClass, ClassRules> rules = new HashMap<>();
-    private final Map<Question, Future<Optional<Bytes>>> answers = new HashMap<>();
+    private final Map<Question, Bytes> answers = new ConcurrentHashMap<>();
 
-    SubjectAccess(HolderState node) {
-        this.node = node;
+    SubjectAccess(HolderParts parts) {
+        this.parts = parts;
     }
 
     /** In the order of the entries. */
-    List<Holding> holdings(List<Registration> entries) throws IOException {
-        Map<Question, Set<Hash>> wanted = new HashMap<>();
+    CompletableFuture<List<Holding>> holdings(List<Registration> entries) throws IOException {
+        Map<Question, List<Hash>> wanted = new LinkedHashMap<>();
         for (Registration entry : entries) {
             for (Custodian holder : rulesOf(entry).holders()) {
-                Optional<Question> question = question(entry, holder);
-                if (question.isPresent()) {
-                    wanted.computeIfAbsent(question.get(), unused -> new HashSet<>())
-                            .add(entry.commitment());
-                }
+                question(entry, holder)
+                        .ifPresent(question -> wanted.computeIfAbsent(question, unused -> new ArrayList<>())
+                                .add(entry.commitment()));
             }
         }
-        for (Question question : wanted.keySet()) {
-            answers.put(question, ask(question.holder(), wanted.get(question)));
+        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        for (Map.Entry<Question, List<Hash>> question : wanted.entrySet()) {
+            asked.add(ask(question.getKey(), question.getValue()));
         }
-        List<Holding> holdings = new ArrayList<>();
-        for (Registration entry : entries) {
-            holdings.add(holding(entry));
-        }
-        return holdings;
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                .thenApply(answered -> entries.stream().map(this::holding).toList());
     }
 
-    private ClassRules rulesOf(Registration entry) throws IOException {
-        DataClass of = entry.terms().dataClass();
-        if (!rules.containsKey(of)) {
-            rules.put(of, node.rules(of));
-        }
-        return rules.get(of);
+    private ClassRules rulesOf(Registration entry) {
+        return rules.computeIfAbsent(entry.terms().dataClass(), parts.register()::rules);
     }
 
     /** Empty if the holder would not answer: it tells its readings only to present holders. */
-    private Optional<Question> question(Registration entry, Custodian holder) throws IOException {
-        return node.isSelf(holder) || rulesOf(entry).isHeldBy(node.key.publicKey())
-                ? Optional.of(
-                        new Question(holder.node(), entry.terms().dataClass().organisation()))
-                : Optional.empty();
+    private Optional<Question> question(Registration entry, Custodian holder) {
+        boolean wouldAnswer = parts.register().isSelf(holder)
+                || rulesOf(entry).isHeldBy(parts.register().self());
+        Question question =
+                new Question(holder.node(), entry.terms().dataClass().organisation());
+        return wouldAnswer ? Optional.of(question) : Optional.empty();
     }
 
-    private Future<Optional<Bytes>> ask(PublicKey holder, Set<Hash> commitments) throws IOException {
-        if (holder.equals(node.key.publicKey())) {
-            return CompletableFuture.completedFuture(Optional.of(node.log.about(commitments)));
+    /** Completes also if the holder gives no answer. */
+    private CompletableFuture<Void> ask(Question question, List<Hash> commitments) throws IOException {
+        if (question.holder().equals(parts.register().self())) {
+            answers.put(question, parts.store().log().about(Set.copyOf(commitments)));
+            return Steps.done();
         }
-        CanonicalWriter request =
-                new CanonicalWriter(256).u8(AttachmentClient.READINGS).u8(commitments.size());
-        commitments.forEach(request::hash);
-        return new AttachmentClient(node, false)
-                .ask(holder, request)
-                .handle((lines, fault) -> Optional.ofNullable(lines));
+        return parts.peers()
+                .ask(question.holder(), new PeerRequest.Readings(commitments), HolderClient.Patience.SKIP_SLOW)
+                .thenAccept(answer -> answers.put(question, answer))
+                .exceptionally(unanswered -> null);
     }
 
-    private Holding holding(Registration entry) throws IOException {
+    private Holding holding(Registration entry) {
         List<Custodian> holders = rulesOf(entry).holders();
         List<Reading> readings = new ArrayList<>();
         List<Custodian> unanswered = new ArrayList<>();
         for (Custodian holder : holders) {
-            Optional<Question> question = question(entry, holder);
-            Optional<Bytes> lines = question.isPresent() ? node.await(answers.get(question.get())) : Optional.empty();
-            lines.stream()
+            Optional<Bytes> answer = question(entry, holder).map(answers::get);
+            answer.stream()
                     .flatMap(ReadingLog::split)
                     .flatMap(ReadingLog::parse)
                     .filter(reading -> reading.commitment().equals(entry.commitment()))
                     .forEach(readings::add);
-            if (lines.isEmpty() || !ReadingLog.isWhole(lines.get(), entry.since())) {
+            if (answer.isEmpty() || !ReadingLog.isWhole(answer.get(), entry.since())) {
                 unanswered.add(holder);
             }
         }

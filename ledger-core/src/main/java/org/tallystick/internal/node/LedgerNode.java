@@ -45,10 +45,8 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.AttachmentLink;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractFingerprint;
-import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.SigningAccountClient;
@@ -62,14 +60,10 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
-import org.tallystick.spi.storage.ColumnFamily;
-import org.tallystick.spi.storage.WriteBatch;
-import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 
 /** The ledger that the application sees; delegates to the node that runs now. */
-final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, AttachmentLink {
-    private static final Bytes ATTACHMENT_NOTE = Bytes.utf8("attachments");
+final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     private final NodeSupervisor owner;
     private final AccountLanes lanes;
@@ -292,32 +286,6 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations, At
     @Override
     public Metrics metrics() {
         return owner.meters().read(node(), this, owner.serviceMetrics());
-    }
-
-    @Override
-    public boolean sendAttachment(NodeId to, byte[] payload) {
-        return node().peerNetwork().send(to, MessageKind.ATTACHMENT, payload);
-    }
-
-    @Override
-    public boolean isKnownNode(NodeId peer) {
-        NodePermissioning permissioning = node().permissioning();
-        return permissioning.isListed(peer) || permissioning.isOfValidator(peer);
-    }
-
-    @Override
-    public long finalTransactions() {
-        return owner.meters().transactions.get();
-    }
-
-    @Override
-    public Optional<byte[]> readAttachmentNote() {
-        return Optional.ofNullable(node().store().get(ColumnFamily.META, ATTACHMENT_NOTE.toArray()));
-    }
-
-    @Override
-    public void writeAttachmentNote(byte[] value) {
-        node().store().commit(new WriteBatch().put(ColumnFamily.META, ATTACHMENT_NOTE.toArray(), value));
     }
 
     @Override

@@ -13,7 +13,6 @@ import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.AttachmentService;
 import org.tallystick.internal.block.BlockBuilder;
 import org.tallystick.internal.block.BlockCommitter;
 import org.tallystick.internal.block.BlockProcessor;
@@ -345,19 +344,18 @@ public final class NodeFactory {
                 evidence,
                 health,
                 compactor,
-                (from, payload) ->
-                        owner.service(AttachmentService.class).ifPresent(service -> service.received(from, payload)),
+                (from, payload) -> owner.attachments().ifPresent(service -> service.received(from, payload)),
                 runtime::nanoTime);
     }
 
     private void announceBlocks() {
         BlockAnnouncer announcer = new BlockAnnouncer(runtime, peers, broadcaster::otherValidators);
-        BlockSubscriptions subscriptions = owner.subscriptions();
+
         owner.recent().restartAfter(chain.head().height());
         committer.onInstalled(() -> {
             owner.recent().restartAfter(chain.head().height());
             permissioning.refresh();
-            subscriptions.wake();
+            owner.onFinalBlocks();
             repairer.addOldBlocks();
             processor.requireVersions(chain.head());
         });
@@ -366,7 +364,7 @@ public final class NodeFactory {
             owner.meters().count(step, config.engine());
             permissioning.update(step.blocks());
             server.finalized(step.last().header());
-            subscriptions.wake();
+            owner.onFinalBlocks();
             announcer.announce(step.blocks(), step.certificate());
             processor.requireVersions(step.last());
         });

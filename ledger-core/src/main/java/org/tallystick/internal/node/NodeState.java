@@ -15,13 +15,10 @@ import org.tallystick.api.StateResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateRecords;
 import org.tallystick.internal.state.StateRows;
@@ -77,11 +74,7 @@ final class NodeState implements LedgerState {
 
     @Override
     public CompletableFuture<Optional<AccountRecord>> keys(AccountId account) {
-        return owner.read(node -> node.queries().read(() -> {
-            try (ChainView view = node.chain().view()) {
-                return new ContractStateReader(ContractSet.NONE, AccountsContract.ID, view::state).account(account);
-            }
-        }));
+        return owner.read(node -> node.queries().read(() -> node.queries().keysOf(account)));
     }
 
     @Override

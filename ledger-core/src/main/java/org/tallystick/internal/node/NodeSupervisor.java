@@ -23,6 +23,9 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.internal.attachment.AttachmentLink;
+import org.tallystick.internal.attachment.AttachmentService;
+import org.tallystick.internal.attachment.HolderSetup;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
@@ -65,6 +68,7 @@ public final class NodeSupervisor {
     private final Object closing = new Object();
     private CompletableFuture<Void> told = CompletableFuture.completedFuture(null); // guarded by the known damage
     private volatile NodeParts node;
+    private volatile Optional<AttachmentService> attachments = Optional.empty();
     private volatile boolean closed; // written under this
     private volatile boolean away; // nothing is open here
     private volatile String trouble = "";
@@ -113,6 +117,7 @@ public final class NodeSupervisor {
      *
      * @param onStoreDamage each receives known damage that cannot be repaired, whenever that changes
      * @param onHealthChange each receives the health, whenever it changes
+     * @param holder what the node needs to keep attachments, if it does
      * @param revives whether another takes the place of a node whose store fails or is damaged
      * @throws LedgerException when the parts do not fit the genesis
      * @throws RuntimeException as the storage and the transport state
@@ -123,8 +128,10 @@ public final class NodeSupervisor {
             List<Consumer<StoreDamage>> onStoreDamage,
             List<Consumer<Health>> onHealthChange,
             List<LedgerService> services,
+            Optional<HolderSetup> holder,
             boolean revives) {
-        NodeSupervisor owner = new NodeSupervisor(config, retention, onStoreDamage, !services.isEmpty(), revives);
+        boolean keepsChanges = !services.isEmpty() || holder.isPresent();
+        NodeSupervisor owner = new NodeSupervisor(config, retention, onStoreDamage, keepsChanges, revives);
         try {
             owner.node = owner.openNode();
             owner.care.execute(owner::tryIfFailed); // it may have failed before it was here
@@ -140,11 +147,31 @@ public final class NodeSupervisor {
                 service.start(ledger);
                 owner.services.add(service);
             }
+            holder.ifPresent(setup -> owner.startAttachments(setup, ledger));
             return ledger;
         } catch (RuntimeException | Error e) {
             owner.close();
             throw e;
         }
+    }
+
+    /** They start last and close first, so the projection is there for as long as they confirm erasures. */
+    private void startAttachments(HolderSetup setup, Ledger ledger) {
+        AttachmentLink link = new NodeAttachmentLink(this, ledger, service(Projection.class));
+        AttachmentService opened = AttachmentService.open(setup, link, runtime, config.verifier());
+        attachments = Optional.of(opened);
+        services.add(opened);
+        opened.start(ledger);
+    }
+
+    Optional<AttachmentService> attachments() {
+        return attachments;
+    }
+
+    /** The node has new final blocks, or is a new node. Never blocks. */
+    void onFinalBlocks() {
+        subscriptions.wake();
+        attachments.ifPresent(AttachmentService::onFinalBlocks);
     }
 
     <S> Optional<S> service(Class<S> type) {
@@ -302,7 +329,7 @@ public final class NodeSupervisor {
         revivedAt = runtime.nanoTime();
         node = revived;
         away = false;
-        subscriptions.wake();
+        onFinalBlocks();
     }
 
     HealthWatch watch() {

@@ -21,6 +21,7 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Proposal;
@@ -39,6 +40,7 @@ import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -94,11 +96,8 @@ public final class QueryService {
         line.threads().execute(() -> {
             waiting.decrementAndGet();
             try {
-                future.complete(read.get());
+                future.complete(readHere(read));
             } catch (RuntimeException e) {
-                if (StorageException.isCorrupt(e)) {
-                    damaged.run();
-                }
                 future.completeExceptionally(e);
             } catch (Error e) {
                 future.completeExceptionally(e);
@@ -108,22 +107,48 @@ public final class QueryService {
         return future;
     }
 
+    /** Reads on the caller's thread, which must be one that may wait for the disk. */
+    public <T> T readHere(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (RuntimeException e) {
+            if (StorageException.isCorrupt(e)) {
+                damaged.run();
+            }
+            throw e;
+        }
+    }
+
     public CarriedContracts contracts() {
         return contracts;
     }
 
     public CompletableFuture<QueryResult> query(Optional<AccountId> reader, ContractId id, Bytes request) {
-        return read(ofContracts, () -> {
-            try (ChainView view = chain.view()) {
-                return ask(
-                        contracts.reading(view.head()),
-                        reader,
-                        id,
-                        request,
-                        view::state,
-                        view.head().ref());
-            }
-        });
+        return read(ofContracts, () -> askHead(reader, id, request));
+    }
+
+    /** Answers a query on the caller's thread; only for a built-in contract, whose code never waits. */
+    public QueryResult queryHere(ContractId id, Bytes request) {
+        return readHere(() -> askHead(Optional.empty(), id, request));
+    }
+
+    private QueryResult askHead(Optional<AccountId> reader, ContractId id, Bytes request) {
+        try (ChainView view = chain.view()) {
+            return ask(
+                    contracts.reading(view.head()),
+                    reader,
+                    id,
+                    request,
+                    view::state,
+                    view.head().ref());
+        }
+    }
+
+    /** The keys that the last final state has for an account; to be called inside a read. */
+    public Optional<AccountRecord> keysOf(AccountId account) {
+        try (ChainView view = chain.view()) {
+            return new ContractStateReader(ContractSet.NONE, AccountsContract.ID, view::state).account(account);
+        }
     }
 
     /** As the state was after the block at a height; the version in force now answers. */

@@ -2,7 +2,6 @@ package org.tallystick.internal.attachment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,23 +16,21 @@ class ChainAnchorTest {
     /** One letter for each block. */
     private String history = "abc";
 
-    private final ChainAnchor anchor = new ChainAnchor(new ChainAnchor.FinalBlocks() {
-        @Override
-        public BlockRef head() {
-            int height = history.length() - 1;
-            return new BlockRef(height, hashAt(height).orElseThrow(), Hash.ZERO, Instant.EPOCH);
-        }
+    private final ChainAnchor anchor = new ChainAnchor(this::head, this::hashAt);
 
-        @Override
-        public Optional<Hash> hashAt(long height) {
-            return height < history.length()
-                    ? Optional.of(Sha256.hash(Bytes.utf8(history.substring(0, (int) height + 1))))
-                    : Optional.empty();
-        }
-    });
+    private BlockRef head() {
+        int height = history.length() - 1;
+        return new BlockRef(height, hashAt(height).orElseThrow(), Hash.ZERO, Instant.EPOCH);
+    }
+
+    private Optional<Hash> hashAt(long height) {
+        return height < history.length()
+                ? Optional.of(Sha256.hash(Bytes.utf8(history.substring(0, (int) height + 1))))
+                : Optional.empty();
+    }
 
     @Test
-    void itHoldsWhileTheChainGrows() throws IOException {
+    void itHoldsWhileTheChainGrows() {
         assertThat(anchor.holds()).isTrue();
         history = "abcdef";
         assertThat(anchor.holds()).isTrue();
@@ -41,7 +38,7 @@ class ChainAnchorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ab", "abx", "abxyz"})
-    void aShorterOrAnotherHistoryBreaksItForGood(String other) throws IOException {
+    void aShorterOrAnotherHistoryBreaksItForGood(String other) {
         history = other;
         assertThat(anchor.holds()).isFalse();
         history = "abcdef";

@@ -2,44 +2,64 @@ package org.tallystick.internal.attachment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class DepositQueuesTest {
+
     private static final AccountId SENDER = new AccountId(Hash.ZERO);
 
-    @Test
-    void holdersThatStallOneOrganisationsDepositsDelayNoOtherAndEveryTaskRunsOnce() throws Exception {
-        ExecutorService threads = Executors.newCachedThreadPool();
-        CompletableFuture<Void> answer = new CompletableFuture<>();
-        try {
-            DepositQueues queues = new DepositQueues(() -> threads);
-            AtomicInteger done = new AtomicInteger();
-            for (int i = 0; i < 20; i++) {
-                queues.offer("hostile", SENDER, () -> {
-                    answer.join();
-                    done.incrementAndGet();
-                });
-            }
-            CompletableFuture<Void> ofTown = new CompletableFuture<>();
-            queues.offer("town", SENDER, () -> ofTown.complete(null));
-            ofTown.get(60, TimeUnit.SECONDS);
+    private final DepositQueues queues = new DepositQueues(Runnable::run);
 
-            answer.complete(null);
-            queues.close();
-            threads.shutdown();
-            assertThat(threads.awaitTermination(60, TimeUnit.SECONDS)).isTrue();
-            queues.offer("town", SENDER, done::incrementAndGet);
-            assertThat(done).hasValue(21);
-        } finally {
-            answer.complete(null);
-            threads.shutdown();
+    @Test
+    void holdersThatStallOneOrganisationsDepositsDelayNoOtherAndEveryTaskRunsOnce() {
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        AtomicInteger begun = new AtomicInteger();
+        List<CompletableFuture<Void>> stalled = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            stalled.add(queues.add("hostile", SENDER, () -> {
+                begun.incrementAndGet();
+                return answer;
+            }));
         }
+        assertThat(begun).hasValue(DepositQueues.MAX_UNDER_WAY);
+        assertThat(queues.add("town", SENDER, Steps::done)).isCompleted();
+
+        answer.complete(null);
+
+        assertThat(begun).hasValue(20);
+        assertThat(stalled).allMatch(CompletableFuture::isDone);
+    }
+
+    @Test
+    void aDepositThatThrowsFreesItsPlace() {
+        for (int i = 0; i <= DepositQueues.MAX_UNDER_WAY; i++) {
+            CompletableFuture<Void> failed = queues.add("town", SENDER, () -> {
+                throw new IOException("the disk is full");
+            });
+            assertThat(SimulatedTime.failureOf(failed)).hasMessage("the disk is full");
+        }
+    }
+
+    @Test
+    void aSenderThatFillsTheQueueIsRejectedAndLeavesRoomToAnother() {
+        Steps.FirstStep<Void> endless = CompletableFuture::new;
+        CompletableFuture<Void> last = queues.add("town", SENDER, endless);
+        while (!last.isDone()) {
+            last = queues.add("town", SENDER, endless);
+        }
+
+        assertThat(SimulatedTime.failureOf(last)).isInstanceOf(LedgerBusyException.class);
+        assertThat(queues.add("town", new AccountId(Sha256.hash(Bytes.EMPTY)), endless))
+                .isNotDone();
     }
 }

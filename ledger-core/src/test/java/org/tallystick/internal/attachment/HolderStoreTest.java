@@ -1,16 +1,19 @@
 package org.tallystick.internal.attachment;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,12 +29,14 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 class HolderStoreTest {
     private static final Hash OWNER = Sha256.hash(Bytes.utf8("this node"));
 
     private final InMemoryAttachments volume = new InMemoryAttachments();
+    private final HolderRuntime runtime = new SimulatedTime().runtime();
     private InMemoryAttachments vault = new InMemoryAttachments();
     private StoreMark onLedger = StoreMark.NONE;
     private Optional<byte[]> besideBlocks = Optional.empty();
@@ -47,14 +52,14 @@ class HolderStoreTest {
 
     private final HolderStore.Registry registry = new HolderStore.Registry() {
         @Override
-        public boolean accepts(CheckIn call) {
+        public CompletableFuture<Boolean> accepts(CheckIn call) {
             checkIns++;
             if (!call.lossDeclared() && !call.store().continues(onLedger)) {
-                return false;
+                return completedFuture(false);
             }
             declarations += call.lossDeclared() ? 1 : 0;
             onLedger = call.store();
-            return true;
+            return completedFuture(true);
         }
 
         @Override
@@ -63,7 +68,7 @@ class HolderStoreTest {
         }
     };
 
-    private final StoreWitness.Note note = new StoreWitness.Note() {
+    private final WitnessNote note = new WitnessNote() {
         @Override
         public Optional<byte[]> read() {
             return besideBlocks;
@@ -104,14 +109,27 @@ class HolderStoreTest {
         }
     }
 
+    private HolderSetup setup(String... declared) {
+        HolderOptions options = new HolderOptions(Set.of(), Duration.ofDays(1), Set.of(declared), List.of());
+        return new HolderSetup(volume, vault, MockSigner.numbered(1), SaltSource.SECURE, options);
+    }
+
+    private void checkIn() throws IOException {
+        runtime.await(() -> schedule.now(List.of()));
+    }
+
+    private void markNewFiles() throws IOException {
+        runtime.await(() -> schedule.afterNewFiles(List.of()));
+    }
+
     private void open(StoreMark known, String... declared) throws IOException {
-        running = HolderStore.open(volume, vault, note, OWNER, known, Set.of(declared), () -> now);
+        running = HolderStore.open(setup(declared), note, OWNER, known, () -> now);
         schedule = new CheckInSchedule(running, registry, () -> nanoTime);
     }
 
     private void start(String... declared) throws IOException {
         open(onLedger, declared);
-        schedule.now(List.of());
+        checkIn();
     }
 
     private StoreLoss refusal(String... declared) {
@@ -123,7 +141,7 @@ class HolderStoreTest {
     private Hash put() throws IOException {
         List<Part> parts = List.of(new Part("scan", true, Blob.of(Bytes.utf8("a bill"))));
         return running.files()
-                .put("town", now, size -> {}, out -> AttachmentContent.write(Hash.ZERO, parts, out))
+                .put("town", now, () -> {}, out -> AttachmentContent.write(Hash.ZERO, parts, SaltSource.SECURE, out))
                 .commitment();
     }
 
@@ -145,7 +163,7 @@ class HolderStoreTest {
         olderFiles = Map.copyOf(volume.files);
         olderRoot = vault.root().orElseThrow();
         held = put();
-        schedule.afterNewFiles(List.of());
+        markNewFiles();
     }
 
     @ParameterizedTest
@@ -176,13 +194,13 @@ class HolderStoreTest {
         besideBlocks = Optional.empty();
         for (int restart = 0; restart < 5; restart++) {
             open(StoreMark.NONE);
-            assertThatThrownBy(() -> schedule.now(List.of())).isInstanceOf(StoreLoss.class);
+            assertThatThrownBy(this::checkIn).isInstanceOf(StoreLoss.class);
         }
         int sent = checkIns;
-        StoreLoss loss = catchThrowableOfType(StoreLoss.class, () -> schedule.now(List.of()));
+        StoreLoss loss = catchThrowableOfType(StoreLoss.class, this::checkIn);
         assertThat(checkIns).as("a refused check-in is not repeated at once").isEqualTo(sent);
         open(StoreMark.NONE, loss.code());
-        schedule.now(List.of());
+        checkIn();
         assertThat(declarations).isEqualTo(1);
     }
 
@@ -233,7 +251,7 @@ class HolderStoreTest {
         suffer(Mishap.NEITHER);
         start(refusal().code());
         open(ofLostStore);
-        schedule.now(List.of());
+        checkIn();
         onLedger = new StoreMark(onLedger.id(), 1);
         start();
         assertThat(declarations).isEqualTo(1);
@@ -242,7 +260,7 @@ class HolderStoreTest {
     @Test
     void theStoreOfAnotherNodeIsLeftAlone() {
         Map<String, byte[]> files = Map.copyOf(volume.files);
-        assertThatThrownBy(() -> HolderStore.open(volume, vault, note, Hash.ZERO, StoreMark.NONE, Set.of(), () -> now))
+        assertThatThrownBy(() -> HolderStore.open(setup(), note, Hash.ZERO, StoreMark.NONE, () -> now))
                 .hasMessageContaining("another node");
         assertThat(volume.files).isEqualTo(files);
     }
@@ -256,7 +274,7 @@ class HolderStoreTest {
         suffer(mishap);
         byte[] inVault = vault.root().orElseThrow();
         assertThatThrownBy(() -> running.files().erase(List.of(goes))).isInstanceOf(KeyRing.Vanished.class);
-        assertThatThrownBy(() -> schedule.now(List.of())).isInstanceOf(KeyRing.Vanished.class);
+        assertThatThrownBy(this::checkIn).isInstanceOf(KeyRing.Vanished.class);
         assertThat(vault.root().orElseThrow()).isEqualTo(inVault);
 
         volume.files.putAll(files);
@@ -361,11 +379,11 @@ class HolderStoreTest {
     void newFilesCauseAtMostOneCheckInAMinute() throws IOException {
         int sent = checkIns;
         put();
-        schedule.afterNewFiles(List.of());
+        markNewFiles();
         assertThat(checkIns).isEqualTo(sent);
         for (int minute = 0; minute < 3; minute++) {
             nanoTime += CheckInSchedule.INTERVAL.toNanos();
-            schedule.afterNewFiles(List.of());
+            markNewFiles();
         }
         assertThat(checkIns).isEqualTo(sent + 1);
     }

@@ -1,5 +1,6 @@
 package org.tallystick.internal.attachment;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -34,18 +35,20 @@ class PayerBacklogTest {
     void aPayerThatFillsTheBacklogAndBlocksItsWorkerTakesNothingFromAnother() {
         add("hostile", 600);
         List<Runnable> blocked = new ArrayList<>();
-        backlog.dispatch(blocked::add, () -> true, job -> false);
+        backlog.dispatch(blocked::add, () -> true, job -> completedFuture(false));
         add("honest", 10);
         assertThat(backlog.size()).isEqualTo(510);
 
         List<String> served = new ArrayList<>();
-        backlog.dispatch(Runnable::run, () -> true, job -> served.add(job.payer()));
+        backlog.dispatch(Runnable::run, () -> true, job -> completedFuture(served.add(job.payer())));
         assertThat(served).hasSize(10).containsOnly("honest");
-        assertThat(backlog.idle()).isNotDone();
+        assertThat(blocked).hasSize(1);
         while (!blocked.isEmpty()) {
             blocked.remove(0).run();
         }
-        assertThat(backlog.idle()).isDone();
+        pass(1);
+        backlog.dispatch(blocked::add, () -> true, job -> completedFuture(false));
+        assertThat(blocked).as("the worker has ended, so a new one begins").hasSize(1);
     }
 
     @Test
@@ -68,10 +71,10 @@ class PayerBacklogTest {
     @Test
     void workThatCannotBeginIsReportedAndAJobRemovedMeanwhileStaysAway() {
         add("town", 2);
-        backlog.dispatch(Runnable::run, () -> false, job -> true);
+        backlog.dispatch(Runnable::run, () -> false, job -> completedFuture(true));
         pass(5);
         assertThat(backlog.troubled()).containsExactly(entry("town", 2));
-        backlog.dispatch(Runnable::run, () -> true, job -> !backlog.remove(job.commitment()));
+        backlog.dispatch(Runnable::run, () -> true, job -> completedFuture(!backlog.remove(job.commitment())));
         assertThat(backlog.size()).isZero();
     }
 }

@@ -2,11 +2,13 @@ package org.tallystick.internal.attachment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
@@ -15,11 +17,17 @@ import org.tallystick.model.NodeId;
 class PeerQueuesTest {
     private final NodeId member = newNode();
     private final Queue<Runnable> runnable = new ArrayDeque<>();
-    private final PeerQueues queues = new PeerQueues(member::equals, () -> bytes -> {}, runnable::add);
+    private final PeerQueues queues =
+            new PeerQueues(member::equals, new TransferLimiter(new SimulatedTime().runtime()), runnable::add);
     private final List<String> served = new ArrayList<>();
 
     private static NodeId newNode() {
         return new NodeId(PrivateKey.generate(new SecureRandom()).publicKey());
+    }
+
+    private CompletableFuture<Void> serve(String request) {
+        served.add(request);
+        return Steps.done();
     }
 
     private void serveAll() {
@@ -31,25 +39,38 @@ class PeerQueuesTest {
     @Test
     void strangersWithEverNewKeysShareOneQueueAndLeaveRoomToAMember() {
         long taken = IntStream.range(0, 300)
-                .filter(unused -> queues.add(newNode(), false, pacer -> served.add("stranger")))
+                .filter(unused -> queues.add(newNode(), false, pace -> serve("stranger")))
                 .count();
 
         assertThat(taken).isEqualTo(PeerQueues.MAX_WAITING);
-        assertThat(queues.add(member, false, pacer -> served.add("member"))).isTrue();
+        assertThat(queues.add(member, false, pace -> serve("member"))).isTrue();
         serveAll();
         assertThat(served.indexOf("member")).isEqualTo(1);
-        assertThat(queues.idle()).isDone();
+        assertThat(served).hasSize(PeerQueues.MAX_WAITING + 1);
+    }
+
+    @Test
+    void aRequestBeginsWhenTheOneBeforeItHasEndedAlsoInAFailure() {
+        CompletableFuture<Void> first = new CompletableFuture<>();
+        queues.add(member, false, pace -> first);
+        queues.add(member, false, pace -> serve("second"));
+        serveAll();
+        assertThat(served).isEmpty();
+
+        first.completeExceptionally(new IOException("no answer"));
+        serveAll();
+        assertThat(served).containsExactly("second");
     }
 
     @Test
     void aFullQueueOfOffersLeavesRoomForReadingAndComesFreeAgain() {
         for (int i = 0; i < PeerQueues.MAX_WAITING; i++) {
-            queues.add(member, true, pacer -> {});
+            queues.add(member, true, pace -> Steps.done());
         }
 
-        assertThat(queues.add(member, true, pacer -> {})).isFalse();
-        assertThat(queues.add(member, false, pacer -> {})).isTrue();
+        assertThat(queues.add(member, true, pace -> Steps.done())).isFalse();
+        assertThat(queues.add(member, false, pace -> Steps.done())).isTrue();
         serveAll();
-        assertThat(queues.add(member, true, pacer -> {})).isTrue();
+        assertThat(queues.add(member, true, pace -> Steps.done())).isTrue();
     }
 }

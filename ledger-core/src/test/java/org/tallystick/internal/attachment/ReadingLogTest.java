@@ -40,7 +40,7 @@ class ReadingLogTest {
         Map<String, Long> found = volume.open();
         shares = new VolumeShares(volume);
         shares.shareAmong(List.of("town", "hostile"));
-        StoreWitness witness = new StoreWitness(volume, found, StoreWitness.Note.NONE);
+        StoreWitness witness = new StoreWitness(volume, found, WitnessNote.NONE);
         log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, () -> now);
         log.begin();
     }
@@ -105,7 +105,7 @@ class ReadingLogTest {
 
         Map<String, Long> found = volume.open();
         volume.files.remove(flooded); // reading it would throw
-        StoreWitness witness = new StoreWitness(volume, found, StoreWitness.Note.NONE);
+        StoreWitness witness = new StoreWitness(volume, found, WitnessNote.NONE);
         log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, () -> now);
         assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
         assertThat(ReadingLog.isWhole(log.about(Set.of(BILL)), START)).isTrue();

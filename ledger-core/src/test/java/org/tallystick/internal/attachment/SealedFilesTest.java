@@ -17,8 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.PersonalCodec.Part;
-import org.tallystick.internal.attachment.AttachmentContent.Chunk;
-import org.tallystick.internal.attachment.AttachmentContent.ChunkSource;
 import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -39,9 +37,12 @@ class SealedFilesTest {
         return files.put(
                         payer,
                         Instant.EPOCH,
-                        size -> {},
+                        () -> {},
                         out -> AttachmentContent.write(
-                                Hash.ZERO, List.of(new Part("scan", true, Blob.of(Bytes.copyOf(bytes)))), out))
+                                Hash.ZERO,
+                                List.of(new Part("scan", true, Blob.of(Bytes.copyOf(bytes)))),
+                                SaltSource.SECURE,
+                                out))
                 .commitment();
     }
 
@@ -64,8 +65,9 @@ class SealedFilesTest {
             all.put(put(files, bytes), bytes);
         }
         SealedFiles again = open();
-        for (Hash one : all.keySet()) {
-            assertThat(Bytes.wrap(read(again.source(one), one))).isEqualTo(Bytes.wrap(all.get(one)));
+        for (Hash commitment : all.keySet()) {
+            assertThat(Bytes.wrap(read(again.source(commitment), commitment)))
+                    .isEqualTo(Bytes.wrap(all.get(commitment)));
         }
         assertThatThrownBy(() -> put(again, new byte[LedgerAttachments.MAX_BYTES + 1]))
                 .hasMessageContaining("too large");

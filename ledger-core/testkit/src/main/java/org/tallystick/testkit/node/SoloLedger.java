@@ -11,6 +11,7 @@ import org.tallystick.api.StoreDamage;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.attachment.HolderSetup;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
@@ -166,11 +167,17 @@ public final class SoloLedger {
 
     /** Opens a node for good: when its store fails, so does the ledger. */
     public static Ledger open(NodeConfig config, Retention retention) {
-        return NodeSupervisor.open(config, retention, List.of(), List.of(), List.of(), false);
+        return open(config, retention, Optional.empty());
+    }
+
+    /** The same for a node that may keep attachments. */
+    public static Ledger open(NodeConfig config, Retention retention, Optional<HolderSetup> holder) {
+        return NodeSupervisor.open(config, retention, List.of(), List.of(), List.of(), holder, false);
     }
 
     /** Opens it as a node that goes on when its disk works again. */
     public Ledger openReviving() {
-        return NodeSupervisor.open(config(), Retention.ARCHIVE, onStoreDamage, List.of(), List.of(), true);
+        return NodeSupervisor.open(
+                config(), Retention.ARCHIVE, onStoreDamage, List.of(), List.of(), Optional.empty(), true);
     }
 }

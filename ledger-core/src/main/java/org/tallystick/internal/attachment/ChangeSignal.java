@@ -1,0 +1,61 @@
+package org.tallystick.internal.attachment;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/** Lets work wait for a condition without a thread: the condition is tested again after each signal. Thread-safe. */
+final class ChangeSignal {
+
+    private final HolderRuntime runtime;
+    private final Set<Runnable> tests = new LinkedHashSet<>(); // guarded by this
+
+    ChangeSignal(HolderRuntime runtime) {
+        this.runtime = runtime;
+    }
+
+    /** Completes with true when the condition holds, at once if it does now, and with false when the patience has run out. */
+    CompletableFuture<Boolean> await(BooleanSupplier condition, Duration patience) {
+        if (condition.getAsBoolean()) {
+            return completedFuture(true);
+        }
+        CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+        Runnable test = () -> test(condition, outcome);
+        add(test);
+        NodeRuntime.Scheduled timeout =
+                runtime.schedule(patience, () -> runtime.workers().execute(() -> outcome.complete(false)));
+        test.run(); // the change may have come before the test was added
+        return outcome.whenComplete((held, failure) -> {
+            timeout.cancel();
+            remove(test);
+        });
+    }
+
+    private static void test(BooleanSupplier condition, CompletableFuture<Boolean> outcome) {
+        try {
+            if (condition.getAsBoolean()) {
+                outcome.complete(true);
+            }
+        } catch (RuntimeException e) {
+            outcome.completeExceptionally(e);
+        }
+    }
+
+    private synchronized void add(Runnable test) {
+        tests.add(test);
+    }
+
+    private synchronized void remove(Runnable test) {
+        tests.remove(test);
+    }
+
+    /** Has the workers test all conditions again. Never blocks. */
+    synchronized void signal() {
+        tests.forEach(runtime.workers()::execute);
+    }
+}

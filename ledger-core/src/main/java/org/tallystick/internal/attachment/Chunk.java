@@ -1,0 +1,26 @@
+package org.tallystick.internal.attachment;
+
+/**
+ * A piece of an attachment's plain bytes.
+ *
+ * @param total the size of all pieces together
+ * @param bytes {@link #SIZE} of them, except in the last piece
+ */
+@SuppressWarnings("ArrayRecordComponent") // compared nowhere
+public record Chunk(int total, byte[] bytes) {
+
+    static final int SIZE = 64 << 10;
+
+    /** The index that asks for the last chunk, whose number the reader does not know yet. */
+    static final int LAST = -1;
+
+    /** The number of chunks that hold a number of bytes. */
+    static int countFor(int size) {
+        return Math.floorDiv(size - 1, SIZE) + 1;
+    }
+
+    /** The index of the last chunk of the same attachment. */
+    int lastIndex() {
+        return countFor(total) - 1;
+    }
+}

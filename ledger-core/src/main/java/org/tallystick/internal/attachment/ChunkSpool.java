@@ -1,0 +1,91 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.AttachmentStore;
+
+/**
+ * Holds the chunks of a transfer until all have come, since the store writes a file in one go and no thread may wait for a peer.
+ * Up to 1 MiB stays in memory. The rest goes to a scratch file in the payer's share, under a key that is never stored, so a crash
+ * leaves nothing readable. For one thread at a time.
+ */
+final class ChunkSpool implements ChunkSource, AutoCloseable {
+
+    static final String PREFIX = "spool-";
+    static final int CHUNKS_IN_MEMORY = 16;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChunkSpool.class);
+
+    private final AttachmentStore store;
+    private final VolumeShares shares;
+    private final String payer;
+    private final String fileName;
+    private final AesGcm cipher = new AesGcm(AesGcm.random(AesGcm.KEY_SIZE));
+    private final List<Chunk> inMemory = new ArrayList<>();
+    private int chunksInFile;
+
+    /** No other spool for this attachment may be open. */
+    ChunkSpool(AttachmentStore store, VolumeShares shares, String payer, Hash commitment) {
+        this.store = store;
+        this.shares = shares;
+        this.payer = payer;
+        this.fileName = PREFIX + commitment.toHex();
+    }
+
+    /** Adds the next chunk. All but the last must be full. */
+    void add(Chunk chunk) throws IOException {
+        if (!inMemory.isEmpty() && inMemory.get(inMemory.size() - 1).bytes().length != Chunk.SIZE) {
+            throw AttachmentContent.mismatch();
+        }
+        if (inMemory.size() == CHUNKS_IN_MEMORY) {
+            spill();
+        }
+        inMemory.add(chunk);
+    }
+
+    private void spill() throws IOException {
+        ByteBuffer sealed = ByteBuffer.allocate(inMemory.size() * SealedFile.SEALED_CHUNK);
+        long position = fileSize();
+        shares.take(payer, 0, sealed.capacity());
+        for (Chunk chunk : inMemory) {
+            sealed.put(cipher.seal(chunksInFile++, chunk.bytes()));
+        }
+        inMemory.clear();
+        store.write(fileName, position, sealed.array());
+    }
+
+    private long fileSize() {
+        return (long) chunksInFile * SealedFile.SEALED_CHUNK;
+    }
+
+    /** Reads a chunk that has been added, by its index from 0. */
+    @Override
+    public Chunk read(int index) throws IOException {
+        if (index >= chunksInFile) {
+            return inMemory.get(index - chunksInFile);
+        }
+        byte[] sealed = store.read(fileName, (long) index * SealedFile.SEALED_CHUNK, SealedFile.SEALED_CHUNK);
+        byte[] plain =
+                cipher.open(index, sealed).orElseThrow(() -> new IOException("its scratch file here is damaged"));
+        return new Chunk(inMemory.get(0).total(), plain);
+    }
+
+    @Override
+    public void close() {
+        if (chunksInFile == 0) {
+            return;
+        }
+        shares.count(VolumeShares.tagOf(payer), 0, -fileSize());
+        try {
+            store.delete(List.of(fileName));
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("the scratch file {} stays until the next start", fileName, e);
+        }
+    }
+}

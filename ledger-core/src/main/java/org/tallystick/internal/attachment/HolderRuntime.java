@@ -1,0 +1,178 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.LedgerException;
+import org.tallystick.spi.runtime.NodeRuntime;
+
+/**
+ * The part of the node's runtime that attachments use, and that closes before the node does. Thread-safe.
+ *
+ * <p>The futures of this package complete on {@link #workers()}, so each step may use the disk. No step waits for another thread.
+ * After {@link #close()} no task begins: work under way simply never continues, and only the application's requests are failed.
+ */
+final class HolderRuntime {
+
+    private final NodeRuntime runtime;
+    private final Executor workers;
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private final Set<Thread> atWork = new HashSet<>(); // guarded by this, as the requests
+    private final Set<CompletableFuture<?>> requests = new LinkedHashSet<>();
+    private volatile boolean closed; // written under this
+
+    HolderRuntime(NodeRuntime runtime) {
+        this.runtime = runtime;
+        this.workers = newPool("workers");
+    }
+
+    long nanoTime() {
+        return runtime.nanoTime();
+    }
+
+    RandomGenerator random() {
+        return runtime.random();
+    }
+
+    /** A task that blocks here delays the others for some milliseconds only. */
+    Executor workers() {
+        return workers;
+    }
+
+    /** Further threads like {@link #workers()}. */
+    Executor newPool(String name) {
+        return whileOpen(runtime.callbacks("attachments-" + name));
+    }
+
+    Executor newThread(String name) {
+        return whileOpen(runtime.serial("attachments-" + name));
+    }
+
+    /** For tasks that only compute. */
+    Executor processors() {
+        return whileOpen(runtime.parallel());
+    }
+
+    private Executor whileOpen(Executor executor) {
+        return task -> {
+            if (!closed) {
+                executor.execute(() -> runWhileOpen(task));
+            }
+        };
+    }
+
+    private void runWhileOpen(Runnable task) {
+        if (enter()) {
+            try {
+                task.run();
+            } finally {
+                leave();
+            }
+        }
+    }
+
+    private synchronized boolean enter() {
+        if (!closed) {
+            atWork.add(Thread.currentThread());
+        }
+        return !closed;
+    }
+
+    private synchronized void leave() {
+        atWork.remove(Thread.currentThread());
+        if (closed && atWork.isEmpty()) {
+            drained.complete(null);
+        }
+    }
+
+    /** Runs a short task that does not block, after a delay. */
+    NodeRuntime.Scheduled schedule(Duration delay, Runnable task) {
+        return runtime.schedule(delay, () -> runWhileOpen(task));
+    }
+
+    /** Completes on a worker after a time, or at once if the time is not positive. */
+    CompletableFuture<Void> delay(Duration time) {
+        if (time.isNegative() || time.isZero()) {
+            return Steps.done();
+        }
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        schedule(time, () -> workers.execute(() -> over.complete(null)));
+        return over;
+    }
+
+    /** The outcome of a future that completes on another thread, brought to a worker. */
+    <T> CompletableFuture<T> onWorker(CompletableFuture<T> elsewhere) {
+        return elsewhere.whenCompleteAsync((value, failure) -> {}, workers);
+    }
+
+    /** Begins a request of the application on this thread. It fails with {@link LedgerClosedException} when this closes. */
+    <T> CompletableFuture<T> request(Steps.FirstStep<T> work) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        synchronized (this) {
+            if (closed) {
+                return CompletableFuture.failedFuture(new LedgerClosedException());
+            }
+            requests.add(answer);
+        }
+        Steps.start(work).whenComplete((value, failure) -> {
+            synchronized (this) {
+                requests.remove(answer);
+            }
+            Steps.settle(answer, value, failure);
+        });
+        return answer;
+    }
+
+    /** Begins a {@link #request} and waits for it. Only for threads of the application, in the blocking methods of the API. */
+    <T> T await(Steps.FirstStep<T> work) throws IOException {
+        try {
+            return request(work).get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LedgerException("interrupted", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException unchecked) {
+                throw unchecked;
+            } else if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
+        }
+    }
+
+    /** Lets a long task end early. */
+    void requireOpen() {
+        if (closed) {
+            throw new LedgerClosedException();
+        }
+    }
+
+    /** Waits for the tasks that have begun, so that no file is written later. Interrupts those that outlast the usual time. */
+    void close() {
+        List<CompletableFuture<?>> unanswered;
+        synchronized (this) {
+            closed = true;
+            unanswered = List.copyOf(requests);
+            leave(); // a listener of the host may close the node from one of these tasks
+        }
+        unanswered.forEach(answer -> answer.completeExceptionally(new LedgerClosedException()));
+        if (!drained.isDone()) {
+            runtime.schedule(SystemRuntime.DRAIN, this::interruptTasks);
+            runtime.schedule(SystemRuntime.DRAIN.plus(SystemRuntime.INTERRUPTED), () -> drained.complete(null));
+            drained.join();
+        }
+    }
+
+    private synchronized void interruptTasks() {
+        atWork.forEach(Thread::interrupt);
+    }
+}

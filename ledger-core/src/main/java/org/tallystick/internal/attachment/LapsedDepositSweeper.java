@@ -1,0 +1,69 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.Hash;
+
+/**
+ * Erases the deposits that no call can name any more. This node's clock says when to look, but only the time of a final block
+ * decides: a wrong clock here must lose nothing. One round at a time.
+ */
+final class LapsedDepositSweeper {
+
+    /** On a quiet ledger the node causes a block to learn that a deposit has lapsed. */
+    private static final int TIME_BLOCKS_AT_ONCE = 10;
+
+    private static final Duration TIME_BLOCK_INTERVAL = Duration.ofMinutes(10);
+    private static final Duration PAUSE_AFTER_TIME_BLOCK = Duration.ofSeconds(1);
+
+    /** A call that changes nothing. */
+    private static final Confirm TIME_BLOCK = new Confirm(0);
+
+    private final AttachmentLink link;
+    private final HolderRuntime runtime;
+    private final RegisterClient register;
+    private final SealedFiles files;
+    private final UnnamedDeposits unnamed;
+    private final CallAllowance timeBlocks;
+
+    LapsedDepositSweeper(HolderParts parts, UnnamedDeposits unnamed) {
+        this.link = parts.link();
+        this.runtime = parts.runtime();
+        this.register = parts.register();
+        this.files = parts.files();
+        this.unnamed = unnamed;
+        this.timeBlocks = new CallAllowance(TIME_BLOCKS_AT_ONCE, TIME_BLOCK_INTERVAL, runtime::nanoTime);
+    }
+
+    /** Only while the node is current and has read all entries. */
+    CompletableFuture<Void> sweep() throws IOException {
+        long overdueBefore = link.now().minus(AttachmentsContract.DEPOSIT_TIME).toEpochMilli();
+        long blockTime = link.head().timestamp().toEpochMilli();
+        List<Hash> lapsed = new ArrayList<>();
+        boolean needsLaterBlock = false;
+        for (Hash commitment : unnamed.all()) {
+            long validUntil = files.find(commitment).map(SealedFile::validUntil).orElse(0L);
+            if (validUntil >= overdueBefore) {
+                continue;
+            }
+            if (validUntil >= blockTime) {
+                needsLaterBlock = true;
+            } else if (register.entry(commitment).isEmpty()) {
+                lapsed.add(commitment);
+            } else {
+                unnamed.remove(commitment);
+            }
+        }
+        files.erase(lapsed);
+        lapsed.forEach(unnamed::remove);
+        if (needsLaterBlock && timeBlocks.tryTake()) {
+            return register.call(TIME_BLOCK).thenCompose(block -> runtime.delay(PAUSE_AFTER_TIME_BLOCK));
+        }
+        return Steps.done();
+    }
+}

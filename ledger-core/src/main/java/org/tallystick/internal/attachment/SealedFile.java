@@ -1,0 +1,76 @@
+package org.tallystick.internal.attachment;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.model.Hash;
+
+/**
+ * The file of one attachment. Its name has all that must be known of it, so a start reads no file.
+ *
+ * @param commitment the attachment
+ * @param slot of its key in the {@link KeyRing}
+ * @param validUntil that of its deposit, in Unix milliseconds
+ * @param keyMark tells its key from a later one in the same slot
+ * @param payer the {@linkplain VolumeShares#tagOf tag} of an organisation
+ * @param size of the encrypted bytes
+ */
+record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, String payer, long size) {
+
+    static final String PREFIX = "data-";
+
+    /** The size of a full chunk in a file. */
+    static final int SEALED_CHUNK = Chunk.SIZE + AesGcm.OVERHEAD;
+
+    private static final int KEY_MARK_DIGITS = 16;
+
+    /** Keeps a time that another node has chosen within the digits that a name has for it. */
+    private static final long LATEST_MILLIS = 1L << 50;
+
+    private static final Pattern NAME = Pattern.compile(PREFIX
+            + "(?<commitment>[0-9a-f]{64})-(?<slot>[0-9]{1,7})-(?<validUntil>[0-9]{1,18})"
+            + "-(?<keyMark>[0-9a-f]{16})-(?<payer>[0-9a-f]{16})");
+
+    /** Empty if the name is not that of an attachment. */
+    static Optional<SealedFile> named(String name, long size) {
+        Matcher fields = NAME.matcher(name);
+        if (!fields.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new SealedFile(
+                Hash.fromHex(fields.group("commitment")),
+                Integer.parseInt(fields.group("slot")),
+                Long.parseLong(fields.group("validUntil")),
+                fields.group("keyMark"),
+                fields.group("payer"),
+                size));
+    }
+
+    static String markOf(byte[] key) {
+        return Sha256.hash(key).toHex().substring(0, KEY_MARK_DIGITS);
+    }
+
+    static long millisOf(Instant validUntil) {
+        return Math.max(0, Math.min(validUntil.toEpochMilli(), LATEST_MILLIS));
+    }
+
+    String name() {
+        return PREFIX + commitment + "-" + slot + "-" + validUntil + "-" + keyMark + "-" + payer;
+    }
+
+    int chunks() {
+        return (int) ((size + SEALED_CHUNK - 1) / SEALED_CHUNK);
+    }
+
+    int plainSize() {
+        return (int) size - chunks() * AesGcm.OVERHEAD;
+    }
+
+    /** What it takes of its payer's share. */
+    long room() {
+        return VolumeShares.BLOCK + size;
+    }
+}

@@ -1,0 +1,82 @@
+package org.tallystick.internal.attachment;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/** Lets the steps of a {@link CompletableFuture} throw {@link IOException}: what a step throws fails the future. */
+final class Steps {
+
+    private Steps() {}
+
+    /** Work that begins at once and may end later. */
+    interface FirstStep<R> {
+        CompletableFuture<R> begin() throws IOException;
+    }
+
+    /** A function that may fail on the disk or with a peer. */
+    interface IoFunction<T, R> {
+        R apply(T value) throws IOException;
+    }
+
+    static CompletableFuture<Void> done() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Begins work on this thread, and never throws. */
+    static <R> CompletableFuture<R> start(FirstStep<R> work) {
+        try {
+            return work.begin();
+        } catch (IOException | RuntimeException | Error e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** For {@code thenCompose} and {@code exceptionallyCompose}. */
+    static <T, R> Function<T, CompletableFuture<R>> step(IoFunction<T, CompletableFuture<R>> next) {
+        return value -> start(() -> next.apply(value));
+    }
+
+    /** For {@code thenApply}. */
+    static <T, R> Function<T, R> compute(IoFunction<T, R> function) {
+        return value -> {
+            try {
+                return function.apply(value);
+            } catch (IOException e) {
+                throw new CompletionException(e);
+            }
+        };
+    }
+
+    /** For {@code exceptionallyCompose}: handles failures of one type, and passes on all others. */
+    static <E extends Throwable, R> Function<Throwable, CompletableFuture<R>> catching(
+            Class<E> type, IoFunction<E, CompletableFuture<R>> handler) {
+        return failure -> type.isInstance(causeOf(failure))
+                ? start(() -> handler.apply(type.cast(causeOf(failure))))
+                : CompletableFuture.failedFuture(failure);
+    }
+
+    /** Runs a step for each item, each after the one before, up to the first failure. Meant for steps that really wait. */
+    static <T> CompletableFuture<Void> inSequence(Iterable<T> items, IoFunction<T, CompletableFuture<Void>> action) {
+        CompletableFuture<Void> last = done();
+        for (T item : items) {
+            last = last.thenCompose(previous -> start(() -> action.apply(item)));
+        }
+        return last;
+    }
+
+    /** What a step has thrown, without the wrapper that a future puts around it. */
+    static Throwable causeOf(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /** Gives a future the outcome of another, as {@code whenComplete} reports it. */
+    static <T> void settle(CompletableFuture<T> future, T value, Throwable failure) {
+        if (failure == null) {
+            future.complete(value);
+        } else {
+            future.completeExceptionally(causeOf(failure));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package org.tallystick.internal.attachment;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+
+/** The attachments at this node that no final call has named yet, and the quotas that bound them. Thread-safe. */
+final class UnnamedDeposits {
+
+    static final int MAX_FILES_OF_ACCOUNT = 500;
+
+    private static final long MAX_BYTES_OF_ACCOUNT = 128L << 20;
+
+    /** A node's quota is that of this many accounts. */
+    private static final int ACCOUNTS_A_NODE = 8;
+
+    /** The account that made a deposit, and the node through which it did. */
+    record Origin(NodeId node, AccountId sender) {}
+
+    private final SealedFiles files;
+    private final Map<Hash, Optional<Origin>> origins =
+            new ConcurrentHashMap<>(); // empty for files from before the start
+
+    UnnamedDeposits(SealedFiles files) {
+        this.files = files;
+        addAllFiles();
+    }
+
+    /** Until the register has been read, no file counts as named. */
+    void addAllFiles() {
+        files.all().forEach(commitment -> origins.putIfAbsent(commitment, Optional.empty()));
+    }
+
+    void add(Hash commitment, Origin origin) {
+        origins.putIfAbsent(commitment, Optional.of(origin));
+    }
+
+    /** A final call has named the attachment, or its file has been erased. */
+    void remove(Hash commitment) {
+        origins.remove(commitment);
+    }
+
+    /** A live view. */
+    Set<Hash> all() {
+        return Collections.unmodifiableSet(origins.keySet());
+    }
+
+    /** Throws {@link LedgerBusyException} if the account or its node has used up its quota. */
+    void requireQuota(Origin origin) {
+        if (isUsedUp(origin::equals, 1) || isUsedUp(other -> other.node().equals(origin.node()), ACCOUNTS_A_NODE)) {
+            throw new LedgerBusyException(
+                    "an account may have 500 attachments and 128 MiB that no final call names, and a node eight times as much");
+        }
+    }
+
+    private boolean isUsedUp(Predicate<Origin> counts, long accounts) {
+        LongSummaryStatistics sizes = origins.entrySet().stream()
+                .filter(deposit -> deposit.getValue().filter(counts).isPresent())
+                .flatMap(deposit -> files.find(deposit.getKey()).stream())
+                .mapToLong(SealedFile::size)
+                .summaryStatistics();
+        return sizes.getCount() >= accounts * MAX_FILES_OF_ACCOUNT || sizes.getSum() >= accounts * MAX_BYTES_OF_ACCOUNT;
+    }
+
+    /** For how long the oldest of them has waited. */
+    Duration oldestAge(Instant now) {
+        long validUntilIfNew = now.plus(AttachmentsContract.DEPOSIT_TIME).toEpochMilli();
+        long earliestValidUntil = origins.keySet().stream()
+                .flatMap(commitment -> files.find(commitment).stream())
+                .mapToLong(SealedFile::validUntil)
+                .reduce(validUntilIfNew, Math::min);
+        return Duration.ofMillis(validUntilIfNew - earliestValidUntil);
+    }
+}

@@ -1,0 +1,45 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.NoSuchElementException;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class ChangeSignalTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final ChangeSignal signal = new ChangeSignal(time.runtime());
+    private final Queue<String> news = new ArrayDeque<>();
+
+    @Test
+    void theConditionIsTestedAfterEachSignalUntilItHolds() {
+        CompletableFuture<Boolean> waiting = signal.await(() -> !news.isEmpty(), PATIENCE);
+        signal.signal();
+        time.passMoment();
+        assertThat(waiting).isNotDone();
+
+        news.add("a block");
+        signal.signal();
+        time.passMoment();
+        assertThat(waiting).isCompletedWithValue(true);
+    }
+
+    @Test
+    void aConditionThatThrowsFailsOnlyItsOwnWait() {
+        news.add("old");
+        CompletableFuture<Boolean> failing = signal.await(() -> news.element().equals("new"), PATIENCE);
+        CompletableFuture<Boolean> other = signal.await(() -> false, PATIENCE);
+        news.clear();
+        signal.signal();
+        time.pass(PATIENCE);
+
+        assertThat(SimulatedTime.failureOf(failing)).isInstanceOf(NoSuchElementException.class);
+        assertThat(other).isCompletedWithValue(false);
+    }
+}

@@ -1,0 +1,71 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+class ChunkSpoolTest {
+
+    private static final int CHUNKS = 2 * ChunkSpool.CHUNKS_IN_MEMORY + 1;
+
+    private final InMemoryAttachments disk = new InMemoryAttachments();
+    private final VolumeShares shares = new VolumeShares(disk);
+    private final ChunkSpool spool = new ChunkSpool(disk, shares, "town", Hash.ZERO);
+
+    private static Chunk chunk(int index) {
+        byte[] bytes = new byte[Chunk.SIZE];
+        Arrays.fill(bytes, (byte) index);
+        return new Chunk(CHUNKS * Chunk.SIZE, bytes);
+    }
+
+    private void fill() throws IOException {
+        for (int index = 0; index < CHUNKS; index++) {
+            spool.add(chunk(index));
+        }
+    }
+
+    @Test
+    void chunksBeyondTheMemoryComeBackFromAnEncryptedFileThatClosingRemoves() throws IOException {
+        fill();
+        for (int index = 0; index < CHUNKS; index++) {
+            assertThat(Bytes.wrap(spool.read(index).bytes()))
+                    .isEqualTo(Bytes.wrap(chunk(index).bytes()));
+        }
+        byte[] file = disk.files.get(ChunkSpool.PREFIX + Hash.ZERO.toHex());
+        assertThat(Bytes.wrap(file).slice(100, 100)).isNotEqualTo(Bytes.wrap(new byte[100]));
+
+        file[100] ^= 1;
+        assertThatThrownBy(() -> spool.read(0)).hasMessageContaining("damaged");
+        spool.close();
+        assertThat(disk.files).isEmpty();
+    }
+
+    @Test
+    void theFileTakesRoomOfThePayerUntilItIsClosed() throws IOException {
+        int room = 3 << 19;
+        disk.capacity.set(room);
+        assertThatThrownBy(this::fill).hasMessageContaining("town has used up its share");
+        spool.close();
+        assertThatThrownBy(() -> shares.requireRoom("town", 0, room + 1)).isInstanceOf(IOException.class);
+        shares.requireRoom("town", 0, room);
+    }
+
+    @Test
+    void aStartRemovesTheFileThatACrashHasLeft() throws IOException {
+        fill();
+        assertThat(new SealedFiles(disk, disk, disk.open()).all()).isEmpty();
+        assertThat(disk.files).isEmpty();
+    }
+
+    @Test
+    void noChunkMayFollowOneThatIsNotFull() throws IOException {
+        spool.add(new Chunk(Chunk.SIZE, new byte[1]));
+        assertThatThrownBy(() -> spool.add(chunk(1))).hasMessageContaining("do not match");
+    }
+}

@@ -1,0 +1,57 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+
+class RecurringTaskTest {
+
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final List<CompletableFuture<Void>> rounds = new ArrayList<>();
+    private final RecurringTask task = new RecurringTask("erase", PAUSE, time.runtime(), () -> {
+        rounds.add(new CompletableFuture<>());
+        return rounds.get(rounds.size() - 1);
+    });
+
+    @Test
+    void wakeUpsDuringARoundCauseOneMoreRoundAfterThePause() {
+        task.wake();
+        time.passMoment();
+        task.wake();
+        task.wake();
+        time.pass(PAUSE);
+        assertThat(rounds).hasSize(1);
+
+        rounds.get(0).complete(null);
+        time.passMoment();
+        assertThat(rounds).hasSize(1);
+        time.pass(PAUSE);
+        rounds.get(1).complete(null);
+        time.pass(Duration.ofMinutes(1));
+        assertThat(rounds).hasSize(2);
+    }
+
+    @Test
+    void aFailedRoundIsAProblemUntilItsRepetitionSucceeds() {
+        task.wake();
+        time.passMoment();
+        rounds.get(0).completeExceptionally(new IOException("a secret path"));
+        assertThat(task.problem()).contains("This node cannot erase attachments; see the log.");
+
+        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
+        rounds.get(1).completeExceptionally(StoreLoss.of(StoreMark.NONE));
+        assertThat(task.problem().orElseThrow()).contains("serves no attachments", "declare-loss=");
+
+        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
+        rounds.get(2).complete(null);
+        assertThat(task.problem()).isEmpty();
+    }
+}
