@@ -114,7 +114,10 @@ public final class SimOperators {
         cluster.scheduler().after(LOOK, this::watch);
         cluster.network().linksChanged(false);
         for (SimMachine machine : cluster.running()) {
-            Health health = machine.isUpToDate() ? null : machine.ledger().health();
+            if (machine.isUpToDate()) {
+                continue;
+            }
+            Health health = machine.ledger().health();
             if ((health instanceof Health.Failed failed && failed.failure() instanceof Health.Failure.VersionMissing)
                     || (health instanceof Health.Stalled stalled
                             && stalled.report() instanceof Health.StallReport.VersionNeeded)
