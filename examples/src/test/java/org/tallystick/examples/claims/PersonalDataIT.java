@@ -132,7 +132,7 @@ class PersonalDataIT extends Holders {
         assertThatThrownBy(() -> erase(frozen)).hasMessageContaining("frozen for the legal case \"case 12\"");
         assertThatThrownBy(() -> call(OFFICER, new SetHold(frozen, "case 12", false)))
                 .hasMessageContaining("legal-hold");
-        cluster.decide(new Erase(List.of(frozen)));
+        assertThatThrownBy(() -> cluster.decide(new Erase(List.of(frozen)))).hasMessageContaining("UnderLegalHold");
         later(Duration.ofDays(8 * 365), TOWN, NEIGHBOUR);
         open(ARCHIVE);
         awaitMissing(1);
