@@ -20,16 +20,21 @@ import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
 
 /**
- * The keys of attachments, in slots. A page has 256 keys under a key of its own; the index has the keys of the pages under the root.
- * Slots get their keys ahead, so storing writes no key. Destroying one rewrites its page and the index under new keys, and takes
- * effect when the vault takes the new root. A file is named by the hash of its key, so the root alone says which files count.
- * The index begins with the store's label. The root is replaced only while the vault has the root, and the store the index, that
- * this ring has read. For one thread at a time.
+ * The keys of attachments, in slots. For one thread at a time.
+ *
+ * <ul>
+ *   <li>A page has 256 keys under a key of its own. The index has the store's label and the keys of the pages, under the root key.
+ *   <li>Slots get their keys ahead, so storing an attachment writes no key.
+ *   <li>Destroying a key rewrites its page and the index under new keys. It takes effect when the vault takes the new root.
+ *   <li>A file is named by the hash of its key, so the root alone says which files count.
+ *   <li>The root is replaced only while the vault has the root, and the store the index, that this ring has read.
+ * </ul>
  */
 public final class KeyRing {
     static final int PAGE = 256;
 
     private static final String PREFIX = "keys-";
+    private static final int NAME_DIGITS = 32;
     private static final int KEY = AesGcm.KEY_SIZE;
 
     private final AttachmentStore store;
@@ -166,9 +171,7 @@ public final class KeyRing {
         }
         byte[] nextIndex = Arrays.copyOf(index, next.size() * KEY);
         for (int page : slots.stream().map(slot -> slot / PAGE).distinct().toArray()) {
-            byte[] keys = next.get(page).clone();
-            slots.get(page * PAGE, (page + 1) * PAGE).stream()
-                    .forEach(slot -> System.arraycopy(AesGcm.random(KEY), 0, keys, slot * KEY, KEY));
+            byte[] keys = withNewKeys(next.get(page), slots.get(page * PAGE, (page + 1) * PAGE));
             next.set(page, keys);
             System.arraycopy(write(keys), 0, nextIndex, page * KEY, KEY);
         }
@@ -180,6 +183,13 @@ public final class KeyRing {
         commit(nextRoot, nextLabel, nextIndex, next);
     }
 
+    private static byte[] withNewKeys(byte[] page, BitSet slotsOfPage) {
+        byte[] keys = page.clone();
+        slotsOfPage.stream().forEach(slot -> System.arraycopy(AesGcm.random(KEY), 0, keys, slot * KEY, KEY));
+        return keys;
+    }
+
+    /** Makes the new files count, and deletes those that no longer do. */
     private void commit(byte[] nextRoot, StoreLabel nextLabel, byte[] nextIndex, List<byte[]> nextPages)
             throws IOException {
         inDoubt = true;
@@ -226,7 +236,7 @@ public final class KeyRing {
     }
 
     private static String name(byte[] key) {
-        return PREFIX + Sha256.hash(key).toHex().substring(0, 32);
+        return PREFIX + Sha256.hash(key).toHex().substring(0, NAME_DIGITS);
     }
 
     private static byte[] at(byte[] keys, int index) {

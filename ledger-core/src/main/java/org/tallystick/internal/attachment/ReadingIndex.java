@@ -119,10 +119,10 @@ final class ReadingIndex {
     }
 
     void save() throws IOException {
-        CanonicalWriter summary = new CanonicalWriter(1_024).u64(lastReadings.size());
+        CanonicalWriter summary = new CanonicalWriter(Long.BYTES + lastReadings.size() * (Hash.SIZE + Long.BYTES))
+                .u64(lastReadings.size());
         lastReadings.forEach((commitment, place) -> summary.hash(commitment).u64(place.encode()));
-        linesByPayer.forEach((day, ofDay) -> ofDay.forEach((payer, count) -> summary.u64(new Place(day, count).encode())
-                .raw(Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(payer).array()))));
+        linesByPayer.forEach((day, ofDay) -> ofDay.forEach((payer, lines) -> writeCount(summary, day, payer, lines)));
         byte[] content = summary.toArray();
         store.put(out -> {
             out.write(content);
@@ -130,6 +130,11 @@ final class ReadingIndex {
             return FILE;
         });
         unsavedDays.clear();
+    }
+
+    private static void writeCount(CanonicalWriter summary, long day, long payer, long lines) {
+        byte[] tag = ByteBuffer.allocate(Long.BYTES).putLong(payer).array();
+        summary.u64(new Place(day, lines).encode()).raw(Bytes.wrap(tag));
     }
 
     /** Before a line is written: the summary may lack lines of that day only. */

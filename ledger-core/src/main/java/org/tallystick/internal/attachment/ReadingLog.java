@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.api.LedgerAttachments.Reading;
@@ -33,7 +34,6 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.internal.attachment.ReadingIndex.Place;
 import org.tallystick.internal.attachment.ReadingIndex.StoredLine;
-import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -56,12 +56,24 @@ final class ReadingLog {
     /** An organisation whose files have filled its share of the volume can still read this often a day. */
     static final int ASSURED_LINES_A_DAY = 1_000;
 
+    private static final String DAY_PREFIX = "log-";
+    private static final Pattern DAY_FILE = Pattern.compile(DAY_PREFIX + "[0-9]{1,9}");
     private static final String INDEX = "log-index";
     private static final int INDEX_DAYS = 1_024; // a day has the place of its remainder
     private static final int PLACE = 2 * Integer.BYTES; // the day and its number of lines
     private static final int INDEX_SIZE = Long.BYTES + INDEX_DAYS * PLACE;
     private static final int DAYS_KEPT = 731;
     private static final int MAX_RECENT = 4_096;
+    private static final int MAX_PURPOSE_BYTES = 32;
+
+    /** Readings by one account for one purpose within this time are one line. */
+    private static final Duration SAME_READING = Duration.ofMinutes(1);
+
+    /** A day's root is taken when the day has been over for this long. */
+    private static final Duration DAY_GRACE = Duration.ofMinutes(1);
+
+    /** What makes two readings the same. */
+    private record Access(Hash commitment, AccountId reader, String purpose) {}
 
     /** Persons who read their own data share apart from an organisation's staff. */
     private record Share(String organisation, boolean ofSubjects) {}
@@ -76,7 +88,7 @@ final class ReadingLog {
     private final StoreWitness witness;
     private final Supplier<Instant> clock;
     private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
-    private final Map<List<?>, Instant> recent = new LinkedHashMap<>();
+    private final Map<Access, Instant> recent = new LinkedHashMap<>();
     private final Map<Share, Long> linesByShare = new HashMap<>(); // since the start, on one day
     private long dayOfShares;
     private volatile long since; // in Unix milliseconds
@@ -98,8 +110,8 @@ final class ReadingLog {
         this.maxLinesADay = maxLinesADay;
         this.clock = clock;
         found.keySet().stream()
-                .filter(name -> name.matches("log-[0-9]{1,9}"))
-                .forEach(name -> lines.put(Long.valueOf(name.substring(4)), found.get(name) / StoredLine.SIZE));
+                .filter(name -> DAY_FILE.matcher(name).matches())
+                .forEach(name -> lines.put(dayOf(name), found.get(name) / StoredLine.SIZE));
         begun = found.getOrDefault(INDEX, 0L) == INDEX_SIZE;
         intact = begun;
         if (begun) {
@@ -116,6 +128,14 @@ final class ReadingLog {
         for (long day : lines.keySet()) {
             forEachFrom(new Place(day, derived.linesOf(day)), derived::add);
         }
+    }
+
+    private static String fileOf(long day) {
+        return DAY_PREFIX + day;
+    }
+
+    private static long dayOf(String file) {
+        return Long.parseLong(file.substring(DAY_PREFIX.length()));
     }
 
     /** Whether the log has its index, and had every line that the index counts when it was opened. */
@@ -144,37 +164,51 @@ final class ReadingLog {
      * @param payer an organisation; it gets no more lines of a day than are still free, and than fit its share of the volume
      */
     synchronized void add(Registration entry, AccountId reader, String stated, String payer) throws IOException {
-        Hash commitment = entry.commitment();
-        String purpose = reader.equals(entry.terms().subject()) ? "" : stated; // which a subject could vary without end
-
+        boolean isSubject = reader.equals(entry.terms().subject());
+        String purpose = isSubject ? "" : stated; // which a subject could vary without end
+        Access access = new Access(entry.commitment(), reader, purpose);
         Instant now = clock.get();
-        List<?> same = List.of(commitment, reader, purpose);
-        if (recent.containsKey(same)
-                && Duration.between(recent.get(same), now).abs().toSeconds() < 60) {
+        if (isRecent(access, now)) {
             return;
         }
         long day = Math.max(AttachmentsContract.dayOf(now), closed + 1);
-        long count = lines.getOrDefault(day, 0L);
+        long count = linesOf(day);
+        Share share = new Share(payer, isSubject);
+        requireRoom(share, day);
+        Hash salt = SaltSource.SECURE.next();
+        append(new Place(day, count), new Reading(entry.commitment(), reader, now, salt, purpose), payer);
+        linesByShare.merge(share, 1L, Long::sum);
+        count(day, count + 1);
+        witness.readingLogged(day, count + 1);
+        remember(access, now);
+    }
+
+    private boolean isRecent(Access access, Instant now) {
+        Instant last = recent.get(access);
+        return last != null && Duration.between(last, now).abs().compareTo(SAME_READING) < 0;
+    }
+
+    private void remember(Access access, Instant now) {
+        recent.put(access, now);
+        if (recent.size() > MAX_RECENT) {
+            Access oldest = recent.keySet().iterator().next();
+            recent.remove(oldest);
+        }
+    }
+
+    private void requireRoom(Share share, long day) throws IOException {
         if (day != dayOfShares) {
             linesByShare.clear();
             dayOfShares = day;
         }
-        Share share = new Share(payer, reader.equals(entry.terms().subject()));
-        if (linesByShare.getOrDefault(share, 0L) >= maxLinesADay - count) {
-            throw new IOException(
-                    SafeText.line(payer) + " has used up its share of this node's log of readings for today");
+        long used = linesByShare.getOrDefault(share, 0L);
+        long free = maxLinesADay - linesOf(day);
+        if (used >= free) {
+            throw new IOException(SafeText.line(share.organisation())
+                    + " has used up its share of this node's log of readings for today");
         }
-        if (linesByShare.getOrDefault(share, 0L) >= ASSURED_LINES_A_DAY) {
-            shares.requireRoom(payer, 0, StoredLine.SIZE);
-        }
-        Reading reading = new Reading(commitment, reader, now, Hash.of(AesGcm.random(Hash.SIZE)), purpose);
-        append(new Place(day, count), reading, payer);
-        linesByShare.merge(share, 1L, Long::sum);
-        count(day, count + 1);
-        witness.readingLogged(day, count + 1);
-        recent.put(same, now);
-        if (recent.size() > MAX_RECENT) {
-            recent.remove(recent.keySet().iterator().next());
+        if (used >= ASSURED_LINES_A_DAY) {
+            shares.requireRoom(share.organisation(), 0, StoredLine.SIZE);
         }
     }
 
@@ -187,14 +221,13 @@ final class ReadingLog {
                 reading.line(),
                 derived.lastReadingOf(reading.commitment()).orElse(Place.NONE),
                 HexFormat.fromHexDigitsToLong(VolumeShares.tagOf(payer)));
-        store.write("log-" + place.day(), place.line() * StoredLine.SIZE, stored.encode());
+        store.write(fileOf(place.day()), place.line() * StoredLine.SIZE, stored.encode());
         lines.put(place.day(), place.line() + 1);
         derived.add(place, stored);
     }
 
     private List<StoredLine> read(Place from, int count) throws IOException {
-        Bytes some =
-                Bytes.wrap(store.read("log-" + from.day(), from.line() * StoredLine.SIZE, count * StoredLine.SIZE));
+        Bytes some = Bytes.wrap(store.read(fileOf(from.day()), from.line() * StoredLine.SIZE, count * StoredLine.SIZE));
         return IntStream.range(0, count)
                 .mapToObj(i -> StoredLine.decode(some.slice(i * StoredLine.SIZE, StoredLine.SIZE)))
                 .toList();
@@ -215,8 +248,10 @@ final class ReadingLog {
         }
     }
 
-    static Stream<Bytes> split(Bytes some) {
-        return IntStream.range(0, some.size() / Reading.SIZE).mapToObj(i -> some.slice(i * Reading.SIZE, Reading.SIZE));
+    /** The lines in an answer of {@link #about}. */
+    static Stream<Bytes> split(Bytes answer) {
+        return IntStream.range(0, answer.size() / Reading.SIZE)
+                .mapToObj(line -> answer.slice(line * Reading.SIZE, Reading.SIZE));
     }
 
     /** None for a line that a crash has torn. */
@@ -228,7 +263,7 @@ final class ReadingLog {
                     new AccountId(in.hash("reader")),
                     Instant.ofEpochMilli(in.u64("time")),
                     in.hash("salt"),
-                    in.string("purpose", 32)));
+                    in.string("purpose", MAX_PURPOSE_BYTES)));
         } catch (MalformedException e) {
             return Stream.empty();
         }
@@ -258,19 +293,21 @@ final class ReadingLog {
                 wholeSince = Long.MAX_VALUE;
             }
         }
-        CanonicalWriter out = new CanonicalWriter(1_024);
+        CanonicalWriter out = new CanonicalWriter(found.size() * Reading.SIZE + Long.BYTES);
         found.forEach(out::raw);
         return out.u64(wholeSince).toBytes();
     }
 
     /** Whether an answer of {@link #about} has all readings since a time: it is not cut, and the log has not been lost. */
     static boolean isWhole(Bytes answer, Instant from) {
-        return answer.size() % Reading.SIZE == Long.BYTES
-                && answer.size() < MAX_ANSWER * Reading.SIZE
-                && answer.slice(answer.size() - Long.BYTES, Long.BYTES)
-                                .toBuffer()
-                                .getLong()
-                        <= from.toEpochMilli();
+        boolean isWellFormed = answer.size() % Reading.SIZE == Long.BYTES;
+        boolean mayBeCut = answer.size() >= MAX_ANSWER * Reading.SIZE;
+        if (!isWellFormed || mayBeCut) {
+            return false;
+        }
+        long wholeSince =
+                answer.slice(answer.size() - Long.BYTES, Long.BYTES).toBuffer().getLong();
+        return wholeSince <= from.toEpochMilli();
     }
 
     /** Records from when this log is whole, before the node serves anything. */
@@ -303,7 +340,7 @@ final class ReadingLog {
     /** The first day with readings after one, if it has been over for a minute. */
     Optional<Long> pastDayAfter(long day) {
         return Optional.ofNullable(lines.higherKey(day))
-                .filter(next -> next < AttachmentsContract.dayOf(clock.get().minusSeconds(60)));
+                .filter(next -> next < AttachmentsContract.dayOf(clock.get().minus(DAY_GRACE)));
     }
 
     /** The day gets no further line. */
@@ -324,7 +361,7 @@ final class ReadingLog {
         for (long day : old) {
             count(day, 0);
         }
-        store.delete(old.stream().map(day -> "log-" + day).toList());
+        store.delete(old.stream().map(ReadingLog::fileOf).toList());
         old.clear();
         derived.removeBefore(firstKept);
     }

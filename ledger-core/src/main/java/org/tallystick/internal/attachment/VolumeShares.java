@@ -26,6 +26,8 @@ final class VolumeShares {
     /** File systems commonly have one inode for this many bytes. */
     private static final int BYTES_AN_INODE = 16 << 10;
 
+    private static final int TAG_DIGITS = 16;
+
     private record Use(long files, long bytes) {
         static final Use NONE = new Use(0, 0);
 
@@ -45,7 +47,7 @@ final class VolumeShares {
 
     /** Stands for an organisation in the names of files. */
     static String tagOf(String organisation) {
-        return Sha256.hash(Bytes.utf8(organisation)).toHex().substring(0, 16);
+        return Sha256.hash(Bytes.utf8(organisation)).toHex().substring(0, TAG_DIGITS);
     }
 
     /** Reserves room for these organisations, also before they have a file. */
