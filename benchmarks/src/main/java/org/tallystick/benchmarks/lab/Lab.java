@@ -7,7 +7,13 @@ import picocli.CommandLine.Command;
         name = "lab",
         synopsisSubcommandLabel = "COMMAND",
         description = "Runs the production engines in a seeded simulator.",
-        subcommands = {SimulateCommand.class, ExploreCommand.class, CompareCommand.class, LabClusterCommand.class},
+        subcommands = {
+            SimulateCommand.class,
+            ExploreCommand.class,
+            AttachmentsCommand.class,
+            CompareCommand.class,
+            LabClusterCommand.class
+        },
         footer = "%nledger-core/docs/extend/lab.md lists the networks, faults and checks.")
 public final class Lab {
     private Lab() {}

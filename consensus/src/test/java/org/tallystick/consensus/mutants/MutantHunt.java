@@ -32,6 +32,7 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
     static List<Mutant> all() {
         List<Mutant> all = new ArrayList<>(EngineMutants.ALL);
         all.addAll(NodeMutants.ALL);
+        all.addAll(AttachmentMutants.ALL);
         return all;
     }
 
@@ -59,7 +60,8 @@ public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxPr
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        Class<?> hunt = MutantLoader.of(mutant.sources(root)).loadClass(Hunt.class.getName());
+        Class<?> hunter = AttachmentMutants.ALL.contains(mutant) ? AttachmentHunt.class : Hunt.class;
+        Class<?> hunt = MutantLoader.of(mutant.sources(root)).loadClass(hunter.getName());
         Map<?, ?> found = (Map<?, ?>) hunt.getMethod("hunt", long.class, long.class, long.class, int.class)
                 .invoke(null, firstSeed, maxRuns, maxProcessorTime.toNanos(), threads);
         return new Result(

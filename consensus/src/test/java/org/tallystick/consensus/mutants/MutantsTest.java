@@ -1,6 +1,7 @@
 package org.tallystick.consensus.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,5 +37,24 @@ class MutantsTest {
         for (String name : QUICK.subList(0, RunLength.of(1, QUICK.size()))) {
             assertThat(hunt.search(name).violation()).as(name).isPresent();
         }
+    }
+
+    @Test
+    @LongRun
+    void eachCheckOfAttachmentsFindsItsSeededBug() throws Exception {
+        assumeTrue(RunLength.isFull(), "each bug costs a compilation and a cold run");
+        MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 60, Duration.ofDays(1), 1);
+        assertThat(hunt.search(AttachmentMutants.SERVES_AFTER_START.name())
+                        .violation()
+                        .orElseThrow())
+                .contains("has served");
+        assertThat(hunt.search(AttachmentMutants.CONFIRMS_EARLY.name())
+                        .violation()
+                        .orElseThrow())
+                .contains("had a file or key");
+        assertThat(hunt.search(AttachmentMutants.DESTROYS_LIVE_KEYS.name())
+                        .violation()
+                        .orElseThrow())
+                .contains("is lost");
     }
 }

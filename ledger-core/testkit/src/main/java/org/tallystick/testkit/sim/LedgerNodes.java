@@ -2,12 +2,14 @@ package org.tallystick.testkit.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.attachment.HolderSetup;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.sync.SyncLimits;
@@ -38,6 +40,11 @@ public final class LedgerNodes implements SimNodes {
 
     @Override
     public Ledger open(Parts parts) {
+        return open(parts, Optional.empty());
+    }
+
+    /** Opens a node that may keep attachments. */
+    Ledger open(Parts parts, Optional<HolderSetup> holder) {
         List<Contract<?>> contracts = new ArrayList<>(List.of(tokens.apply(parts.machine()), governance));
         SimContracts.further(parts.upToDate()).stream()
                 .filter(contract -> parts.genesis().lists(contract.id()))
@@ -58,7 +65,8 @@ public final class LedgerNodes implements SimNodes {
                             parts.runtime().setUncaught(uncaught);
                             return parts.runtime();
                         }),
-                Retention.ARCHIVE);
+                Retention.ARCHIVE,
+                holder);
     }
 
     @Override

@@ -76,12 +76,17 @@ public final class SimCluster {
 
     /** With {@code members} above 0 a closed network, in which that many clients' accounts are admitted. */
     public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, int members) {
+        this(shape, crypto, nodes, seed, SimGenesis.of(shape, crypto, members));
+    }
+
+    /** With a genesis that has the validators and observers of the shape. */
+    SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, Genesis genesis) {
         this.shape = shape;
         this.crypto = crypto;
         this.nodes = nodes;
         this.chance = new SplittableRandom(seed);
         this.governorsSeed = ~seed;
-        this.genesis = SimGenesis.of(shape, crypto, members);
+        this.genesis = genesis;
         boolean[] honest = new boolean[shape.machines()];
         for (int i = 0; i < honest.length; i++) {
             honest[i] = identityOf(i) == i && i >= shape.faulty();

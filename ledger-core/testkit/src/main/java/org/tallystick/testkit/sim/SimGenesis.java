@@ -16,6 +16,11 @@ final class SimGenesis {
     private SimGenesis() {}
 
     static Genesis of(SimCluster.Shape shape, SimCrypto crypto, int members) {
+        return builder(shape, crypto, members).build();
+    }
+
+    /** With {@code members} above 0 of a closed network, in which that many clients' accounts are admitted. */
+    static Genesis.Builder builder(SimCluster.Shape shape, SimCrypto crypto, int members) {
         Genesis.Builder genesis = Genesis.builder(
                         "simulation", shape.engine(), Instant.ofEpochMilli(SimClock.EPOCH_MS - 1000))
                 .parameters(shape.parameters())
@@ -41,6 +46,6 @@ final class SimGenesis {
                     .forEach(key -> genesis.account(
                             SimClient.accountId(key), new AccountRecord(List.of(key.publicKey()), 1, List.of())));
         }
-        return genesis.build();
+        return genesis;
     }
 }

@@ -1,0 +1,35 @@
+package org.tallystick.consensus.bft.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.tallystick.consensus.bft.BftSimEngine;
+import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.sim.AttachmentRun;
+
+/** Attachments under all faults of the simulator. {@code bench.sh lab attachments} plays thousands of these runs. */
+class AttachmentSimulationTest {
+
+    private static AttachmentRun.Result play(long seed) {
+        return AttachmentRun.play(seed, new BftSimEngine());
+    }
+
+    @Test
+    @LongRun
+    void nothingErasedIsServedNoHolderConfirmsEarlyAndNothingIsLost() {
+        List<AttachmentRun.Result> results = new ArrayList<>();
+        for (long seed = 1; seed <= RunLength.of(1, 20); seed++) {
+            AttachmentRun.Result result = play(seed);
+            assertThat(result.violations()).as("seed %d", seed).isEmpty();
+            results.add(result);
+        }
+        assertThat(results)
+                .as("the runs have deposited, erased and read")
+                .anyMatch(result ->
+                        result.erased() > 0 && result.registered() > result.erased() && result.delivered() > 0);
+        assertThat(play(1)).as("a seed repeats its run").isEqualTo(results.get(0));
+    }
+}

@@ -1,0 +1,44 @@
+package org.tallystick.consensus.mutants;
+
+import java.util.List;
+import org.tallystick.consensus.mutants.Mutant.Edit;
+
+/** Bugs of the code that keeps and erases attachments. {@link AttachmentHunt} searches for them. */
+final class AttachmentMutants {
+
+    private static final String ATTACHMENT = "ledger-core/src/main/java/org/tallystick/internal/attachment/";
+
+    static final Mutant SERVES_AFTER_START = Mutant.of(
+            "attachments served before the node has caught up",
+            new Edit(
+                    ATTACHMENT + "HolderLease.java",
+                    "renewals.await(this::isCurrent, PATIENCE)",
+                    "renewals.await(() -> true, PATIENCE)"));
+
+    static final Mutant CONFIRMS_EARLY = Mutant.of(
+            "an erasure counts before its key is destroyed",
+            new Edit(
+                    ATTACHMENT + "ErasureExecutor.java",
+                    "files.erase(held);",
+                    "progress = new Progress(progress.history(), carriedOut); files.erase(held);"));
+
+    static final Mutant DESTROYS_LIVE_KEYS = Mutant.of(
+            "an erasure destroys the keys of slots that are in use again",
+            new Edit(ATTACHMENT + "SealedFiles.java", "spoiled.clear();", ""));
+
+    static final List<Mutant> ALL = List.of(
+            SERVES_AFTER_START,
+            CONFIRMS_EARLY,
+            DESTROYS_LIVE_KEYS,
+            Mutant.of(
+                    "an erasure deletes the file and keeps its key",
+                    new Edit(ATTACHMENT + "SealedFiles.java", "ring.renew(spoiled);", "")),
+            Mutant.of(
+                    "an erasure does not wait for a copy that is under way",
+                    new Edit(
+                            ATTACHMENT + "AttachmentCopier.java",
+                            "return arriving.contains(commitment);",
+                            "return false;")));
+
+    private AttachmentMutants() {}
+}

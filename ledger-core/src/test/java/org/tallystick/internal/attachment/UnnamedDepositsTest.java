@@ -1,0 +1,56 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+class UnnamedDepositsTest {
+
+    private static final NodeId NODE = new NodeId(MockSigner.numbered(1).publicKey());
+
+    private final InMemoryAttachments disk = new InMemoryAttachments();
+
+    private static UnnamedDeposits.Origin origin(String sender) {
+        return new UnnamedDeposits.Origin(NODE, new AccountId(Sha256.hash(Bytes.utf8(sender))));
+    }
+
+    private static Hash put(SealedFiles files, int number) throws IOException {
+        Hash terms = Sha256.hash(Bytes.utf8("terms " + number));
+        return files.put(
+                        "town",
+                        Instant.EPOCH,
+                        () -> {},
+                        out -> AttachmentContent.write(terms, List.of(), SaltSource.SECURE, out))
+                .commitment();
+    }
+
+    @Test
+    void anAccountThatHasUsedUpItsQuotaGetsRoomWhenACallNamesOneDeposit() throws IOException {
+        SealedFiles files = new SealedFiles(disk, disk, disk.open());
+        Hash fromBeforeTheStart = put(files, -1);
+        UnnamedDeposits unnamed = new UnnamedDeposits(files);
+        assertThat(unnamed.all()).containsExactly(fromBeforeTheStart);
+        Hash last = fromBeforeTheStart;
+        for (int number = 0; number < UnnamedDeposits.MAX_FILES_OF_ACCOUNT; number++) {
+            last = put(files, number);
+            unnamed.add(last, origin("flood"));
+        }
+
+        assertThatThrownBy(() -> unnamed.requireQuota(origin("flood"))).isInstanceOf(LedgerBusyException.class);
+        unnamed.requireQuota(origin("parent"));
+        unnamed.remove(last);
+        unnamed.requireQuota(origin("flood"));
+    }
+}

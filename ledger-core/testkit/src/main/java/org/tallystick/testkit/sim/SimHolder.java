@@ -1,0 +1,159 @@
+package org.tallystick.testkit.sim;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.attachment.AttachmentService;
+import org.tallystick.internal.attachment.HolderOptions;
+import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.testkit.MockSigner;
+
+/** A simulated machine as a holder of attachments: its volume, its operator's settings, and what its host has seen. */
+public final class SimHolder {
+
+    private final int machine;
+    private final SimCluster cluster;
+    private final SimVolume volume;
+    private final SplittableRandom salts;
+    private final Set<String> declaredLosses = new HashSet<>();
+    private final Map<Bytes, Long> signedAt = new HashMap<>(); // by signature, in steps of the scheduler
+    private final Map<Long, Long> toldAt = new HashMap<>(); // by turn, in the same
+    private Set<String> holdsFor = Set.of(AttachmentsContract.EVERY_ORGANISATION);
+    private Duration auditInterval = Duration.ofDays(1);
+    private boolean hostFails;
+    private long heightAtStart;
+
+    SimHolder(int machine, SimCluster cluster, long seed) {
+        SplittableRandom chance = new SplittableRandom(seed);
+        this.machine = machine;
+        this.cluster = cluster;
+        this.volume = new SimVolume(cluster.scheduler(), chance.nextLong());
+        this.salts = chance.split();
+    }
+
+    /** The number of its machine. */
+    public int machine() {
+        return machine;
+    }
+
+    /** Its node's key. */
+    public PublicKey key() {
+        return cluster.nodeOf(machine).key();
+    }
+
+    /** Its node's account. */
+    public AccountId account() {
+        return AccountCodec.idOf(key());
+    }
+
+    /** Its volume and vault. */
+    public SimVolume volume() {
+        return volume;
+    }
+
+    /** The attachments of its node, which must be up. */
+    public AttachmentService service() {
+        return cluster.machine(machine)
+                .ledger()
+                .service(AttachmentService.class)
+                .orElseThrow();
+    }
+
+    /** Whether its node is up and synchronized. */
+    boolean isRunning() {
+        SimMachine node = cluster.machine(machine);
+        return node.isUp() && node.ledger().health().isRunning();
+    }
+
+    /** Sets the other organisations for which it holds, from its next start. At first it holds for all. */
+    public void holdFor(String... organisations) {
+        holdsFor = Set.of(organisations);
+    }
+
+    /** Sets the interval of its audits, from its next start. */
+    public void auditEvery(Duration interval) {
+        auditInterval = interval;
+    }
+
+    /** Declares a loss, from its next start. */
+    public void declareLoss(String code) {
+        declaredLosses.add(code);
+    }
+
+    /** Lets the host's listener for erasures throw, or stops that. */
+    public void setHostFailing(boolean fails) {
+        hostFails = fails;
+    }
+
+    /** What a node that starts now is given. */
+    HolderSetup setup(SimRuntime life) {
+        heightAtStart = cluster.checks().head();
+        SimVolume.Mount mount = volume.mount(life);
+        HolderOptions options =
+                new HolderOptions(holdsFor, auditInterval, declaredLosses, List.of(this::deleteDerivedData));
+        return new HolderSetup(mount, mount, new WatchedKey(), this::nextSalt, options);
+    }
+
+    private Hash nextSalt() {
+        byte[] salt = new byte[Hash.SIZE];
+        salts.nextBytes(salt);
+        return Hash.of(salt);
+    }
+
+    private void deleteDerivedData(ErasureOrder order) {
+        if (hostFails) {
+            throw new IllegalStateException("the simulated host cannot delete what it has derived");
+        }
+        toldAt.putIfAbsent(order.turn(), cluster.scheduler().steps());
+    }
+
+    /** The step of the scheduler at which the host first deleted what it derived from an order; empty if it never did. */
+    Optional<Long> toldAt(long turn) {
+        return Optional.ofNullable(toldAt.get(turn));
+    }
+
+    /** The step of the scheduler at which the node first made a signature. */
+    long signedAt(Bytes signature) {
+        return signedAt.get(signature);
+    }
+
+    /**
+     * The height up to which the node must obey orders, whatever it begins to serve from now on: its own blocks, and all blocks
+     * from before its start.
+     */
+    long mustKnowHeight() {
+        SimMachine node = cluster.machine(machine);
+        return node.isUp()
+                ? Math.max(heightAtStart, node.ledger().head().height())
+                : cluster.checks().head();
+    }
+
+    /** Signs for the node, and notes when. */
+    private final class WatchedKey implements Signer {
+
+        @Override
+        public PublicKey publicKey() {
+            return key();
+        }
+
+        @Override
+        public Bytes sign(byte[] message) {
+            Bytes signature = MockSigner.of(key()).sign(message);
+            signedAt.putIfAbsent(signature, cluster.scheduler().steps());
+            return signature;
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package org.tallystick.testkit.sim;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.Register;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+
+/**
+ * A simulated cluster whose honest nodes keep attachments, with one class and one account, the clerk. The clerk deposits, is the
+ * subject of what it deposits, and controls the class. Requests return futures, which never complete if their node crashes.
+ */
+public final class SimHolders {
+
+    /** The number of the clerk's account. A closed network admits it and all accounts below. */
+    private static final int CLERK = 8;
+
+    private static final int DAYS_KEPT = 30;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** The personal data of simulations. */
+    @Personal("files")
+    public record SimDocument(String name, Blob scan) {
+
+        /** With a scan of a number of bytes that follow from the name. */
+        public static SimDocument of(String name, int scanBytes) {
+            byte[] scan = new byte[scanBytes];
+            new SplittableRandom(name.hashCode()).nextBytes(scan);
+            return new SimDocument(name, Blob.of(Bytes.wrap(scan)));
+        }
+    }
+
+    private final SimCluster cluster;
+    private final NavigableMap<Integer, SimHolder> honest = new TreeMap<>();
+    private final Signer clerk = SimCrypto.MOCK.account(CLERK);
+    private final DataClass dataClass;
+    private IntConsumer onStart = machine -> {};
+
+    /** Makes a cluster whose nodes are all down. Its first honest validator is the responsible organisation. */
+    public SimHolders(SimCluster.Shape shape, SimEngine engine, boolean isClosedNetwork, long seed) {
+        SplittableRandom chance = new SplittableRandom(seed);
+        Genesis genesis = SimGenesis.builder(shape, SimCrypto.MOCK, isClosedNetwork ? CLERK + 1 : 0)
+                .governance(SimGovernors.governance(shape.validators(), SimCrypto.MOCK))
+                .contract(AccessContract.ID, AccessContract.VERSION)
+                .contract(AttachmentsContract.ID, 1)
+                .build();
+        LedgerNodes nodes = new LedgerNodes(engine);
+        cluster = new SimCluster(
+                shape, SimCrypto.MOCK, parts -> nodes.open(parts, setupFor(parts)), chance.nextLong(), genesis);
+        for (int machine = shape.faulty(); machine < shape.validators() + shape.observers(); machine++) {
+            honest.put(machine, new SimHolder(machine, cluster, chance.nextLong()));
+        }
+        dataClass = new DataClass("v" + honest.firstKey(), "files");
+    }
+
+    private Optional<HolderSetup> setupFor(SimNodes.Parts parts) {
+        Optional<SimHolder> holder = Optional.ofNullable(honest.get(parts.machine()));
+        holder.ifPresent(starting -> onStart.accept(starting.machine()));
+        return holder.map(starting -> starting.setup(parts.runtime()));
+    }
+
+    /** Tells a listener the number of each honest machine whose node is about to start. */
+    void onStart(IntConsumer listener) {
+        onStart = listener;
+    }
+
+    /** The cluster. */
+    public SimCluster cluster() {
+        return cluster;
+    }
+
+    /** The attachments of an honest machine. */
+    public SimHolder on(int machine) {
+        return honest.get(machine);
+    }
+
+    /** Those of all honest machines, holders of the class or not. */
+    List<SimHolder> all() {
+        return List.copyOf(honest.values());
+    }
+
+    /** The one class. */
+    public DataClass dataClass() {
+        return dataClass;
+    }
+
+    /** The clerk's key. */
+    public Signer clerk() {
+        return clerk;
+    }
+
+    /** The clerk's account. */
+    public AccountId clerkId() {
+        return SimClient.accountId(clerk);
+    }
+
+    /** The call that names the holders of the class; they must be validators, the responsible one among them. */
+    public SetClass naming(List<Integer> machines) {
+        return new SetClass(
+                dataClass,
+                DAYS_KEPT,
+                0,
+                machines.stream().map(machine -> on(machine).key()).toList());
+    }
+
+    /** Has the governors make the class and its controller, and lets time pass until they have. The nodes must be up. */
+    public void found(List<Integer> holders) {
+        AccessContract.Holder controller =
+                new AccessContract.Holder(AttachmentsContract.CONTROLLER, clerkId(), dataClass.organisation());
+        List<Call<?>> calls =
+                List.of(new AccessContract.Grant(controller, AccessContract.Terms.UNLIMITED), naming(holders));
+        cluster.governors().decide(new SimGovernors.Wish() {
+            @Override
+            public List<Call<?>> changes(LedgerConfig inForce) {
+                return calls;
+            }
+
+            @Override
+            public CompletableFuture<Boolean> isFulfilled(Ledger ledger) {
+                return ledger.query(new RulesOf(dataClass)).handle((rules, unknownClass) -> rules != null);
+            }
+        });
+        if (!cluster.runUntil(cluster::areWishesDone, PATIENCE.toNanos())) {
+            throw new AssertionError(
+                    "the class was not made; violations: " + cluster.checks().violations());
+        }
+    }
+
+    /** Begins a request on a node that is up, as its application would. */
+    public <T> CompletableFuture<T> ask(int machine, Function<Ledger, CompletableFuture<T>> request) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        cluster.machine(machine)
+                .asApplication(ledger -> request.apply(ledger).whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        answer.complete(value);
+                    } else {
+                        answer.completeExceptionally(failure);
+                    }
+                }));
+        return answer;
+    }
+
+    /** Sends a call of the clerk through a node. */
+    public <R> CompletableFuture<R> call(int machine, Call<R> call) {
+        return ask(machine, ledger -> send(ledger, call));
+    }
+
+    private <R> CompletableFuture<R> send(Ledger ledger, Call<R> call) {
+        return ledger.account(clerk).call(call).thenApply(CallResult::resultOrThrow);
+    }
+
+    /** Deposits a document through a node, and registers it. Completes with its commitment. */
+    public CompletableFuture<Hash> deposit(int machine, SimDocument document) {
+        Attachment<SimDocument> attachment = Attachment.of(document).keptFor(dataClass.organisation());
+        String kind = SimDocument.class.getSimpleName();
+        return ask(
+                machine,
+                ledger -> ledger.attachments()
+                        .deposit(clerkId(), attachment)
+                        .thenCompose(
+                                deposited -> send(ledger, new Register(attachment.deposit(), kind, dataClass.name())))
+                        .thenApply(registered -> attachment.commitment()));
+    }
+
+    /** Reads a document at a node as the clerk, with the clerk's key. */
+    public CompletableFuture<SimDocument> read(int machine, Hash commitment) {
+        return ask(
+                machine,
+                ledger -> on(machine)
+                        .service()
+                        .beginRead(commitment, clerkId(), "", List.of(clerk))
+                        .thenApply(open -> withoutWaiting(() -> open.as(SimDocument.class))));
+    }
+
+    /** Calls a blocking method of the API. Where it would wait, and so stop the simulation's only thread, it throws instead. */
+    public static <T> T withoutWaiting(Supplier<T> blocking) {
+        Thread.currentThread().interrupt();
+        try {
+            return blocking.get();
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    /** Lets time pass until a request has ended, and returns its answer or throws its failure. */
+    public <T> T await(CompletableFuture<T> request) {
+        if (!cluster.runUntil(request::isDone, PATIENCE.toNanos())) {
+            throw new AssertionError(
+                    "no answer; violations: " + cluster.checks().violations());
+        }
+        return request.join();
+    }
+}

@@ -1,0 +1,232 @@
+package org.tallystick.testkit.sim;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.attachment.KeyRing;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.AttachmentStore;
+import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+/**
+ * One machine's volume and vault for attachments. It outlives the node that uses it. It can fail, disappear, or take the node
+ * down in a write, and it remembers until when each attachment could have been recovered from it.
+ */
+public final class SimVolume {
+
+    private static final long WRITE_NANOS = 250_000;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** What the name of an attachment's file says. */
+    private record DataFile(String name, Hash commitment, int slot, String keyMark) {
+
+        static final String PREFIX = "data-";
+
+        static DataFile named(String name) {
+            String[] fields = name.split("-");
+            return new DataFile(name, Hash.fromHex(fields[1]), Integer.parseInt(fields[2]), fields[4]);
+        }
+    }
+
+    private interface Change {
+        void apply() throws IOException;
+    }
+
+    private final SimScheduler scheduler;
+    private final SplittableRandom chance;
+    private final Set<DataFile> withLiveKey = new HashSet<>(); // also deleted files, of which a copy would still open
+    private final Map<Hash, Long> lastSeen = new HashMap<>(); // in steps of the scheduler
+    private final Set<String> damaged = new HashSet<>();
+    private InMemoryAttachments medium = new InMemoryAttachments();
+    private boolean failing;
+    private boolean mounted = true;
+    private long writesUntilCrash = NEVER;
+    private Runnable crash = () -> {};
+
+    SimVolume(SimScheduler scheduler, long seed) {
+        this.scheduler = scheduler;
+        this.chance = new SplittableRandom(seed);
+    }
+
+    /** Lets every write fail, or stops that. */
+    public void setFailing(boolean fails) {
+        failing = fails;
+    }
+
+    /** Without its mount, neither reads nor writes succeed. */
+    public void setMounted(boolean isMounted) {
+        mounted = isMounted;
+    }
+
+    /** Lets a coming write take the node down, before or after it is durable. */
+    void crashDuring(int writesToSkip, Runnable takeDown) {
+        writesUntilCrash = writesToSkip;
+        crash = takeDown;
+    }
+
+    /** Takes all faults away; what is lost stays lost. */
+    void heal() {
+        failing = false;
+        mounted = true;
+        writesUntilCrash = NEVER;
+    }
+
+    /** Destroys volume and vault. The node must be down. */
+    public void wipe() {
+        noteWhatIsHere();
+        medium = new InMemoryAttachments();
+        withLiveKey.clear();
+    }
+
+    /** Flips a bit in each file of an attachment. */
+    public void damage(Hash commitment) {
+        for (DataFile file : filesOf(commitment)) {
+            if (damaged.add(file.name())) {
+                medium.files.get(file.name())[0] ^= 1;
+            }
+        }
+    }
+
+    private List<DataFile> filesOf(Hash commitment) {
+        return medium.files.keySet().stream()
+                .filter(name -> name.startsWith(DataFile.PREFIX + commitment))
+                .map(DataFile::named)
+                .toList();
+    }
+
+    /** Whether the volume has an undamaged file of an attachment, and its key. */
+    public boolean holds(Hash commitment) {
+        return filesOf(commitment).stream()
+                .anyMatch(file -> withLiveKey.contains(file) && !damaged.contains(file.name()));
+    }
+
+    /** Whether a file of an attachment, or a key that opens a copy of one, was here at a step of the scheduler or later. */
+    public boolean hadTraceSince(Hash commitment, long step) {
+        noteWhatIsHere();
+        return lastSeen.getOrDefault(commitment, Long.MIN_VALUE) >= step;
+    }
+
+    private void noteWhatIsHere() {
+        withLiveKey.forEach(file -> lastSeen.put(file.commitment(), scheduler.steps()));
+        medium.files.keySet().stream()
+                .filter(name -> name.startsWith(DataFile.PREFIX))
+                .forEach(name -> lastSeen.put(DataFile.named(name).commitment(), scheduler.steps()));
+    }
+
+    /** Reads the keys as an investigator would who has the volume and the vault. */
+    private void forgetDestroyedKeys() throws IOException {
+        KeyRing ring = new KeyRing(medium, medium, medium.open());
+        for (DataFile file : List.copyOf(withLiveKey)) {
+            if (file.slot() >= ring.size()
+                    || !Sha256.hash(ring.key(file.slot())).toHex().startsWith(file.keyMark())) {
+                withLiveKey.remove(file);
+            }
+        }
+    }
+
+    /** The volume for a new life of the node, which finds it without faults. */
+    Mount mount(SimRuntime life) {
+        heal();
+        return new Mount(life);
+    }
+
+    /** Volume and vault as one life of the node has them. */
+    final class Mount implements AttachmentStore, KeyVault {
+
+        private final SimRuntime life;
+
+        private Mount(SimRuntime life) {
+            this.life = life;
+        }
+
+        private void requireReachable() throws IOException {
+            if (!life.isAlive() || !mounted) {
+                throw new IOException("the simulated volume is gone");
+            }
+        }
+
+        private void change(Change change) throws IOException {
+            requireReachable();
+            if (failing) {
+                throw new IOException("the simulated volume fails");
+            }
+            life.spend(chance.nextLong(WRITE_NANOS));
+            noteWhatIsHere();
+            boolean crashes = writesUntilCrash-- == 0;
+            if (!crashes || chance.nextBoolean()) {
+                change.apply();
+            }
+            if (crashes) {
+                crash.run();
+                throw new IOException("the simulated machine went down during a write");
+            }
+        }
+
+        /** Sorted, since names have random parts that must not decide any order. */
+        @Override
+        public Map<String, Long> open() {
+            return new TreeMap<>(medium.open());
+        }
+
+        @Override
+        public long freeBytes() throws IOException {
+            requireReachable();
+            return medium.freeBytes();
+        }
+
+        @Override
+        public void put(FileContent content) throws IOException {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            String name = content.writeTo(bytes);
+            change(() -> {
+                medium.files.put(name, bytes.toByteArray());
+                if (name.startsWith(DataFile.PREFIX)) {
+                    withLiveKey.add(DataFile.named(name));
+                }
+            });
+        }
+
+        @Override
+        public void write(String name, long position, byte[] bytes) throws IOException {
+            change(() -> medium.write(name, position, bytes));
+        }
+
+        @Override
+        public byte[] read(String name, long position, int length) throws IOException {
+            requireReachable();
+            return medium.read(name, position, length);
+        }
+
+        @Override
+        public void delete(Collection<String> names) throws IOException {
+            for (String name : new TreeSet<>(names)) {
+                change(() -> medium.delete(List.of(name)));
+            }
+        }
+
+        @Override
+        public Optional<byte[]> root() throws IOException {
+            requireReachable();
+            return medium.root();
+        }
+
+        @Override
+        public void replace(byte[] root) throws IOException {
+            change(() -> {
+                medium.replace(root);
+                forgetDestroyedKeys();
+            });
+        }
+    }
+}
