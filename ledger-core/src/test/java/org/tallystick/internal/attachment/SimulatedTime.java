@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
@@ -20,8 +21,13 @@ final class SimulatedTime {
 
     private final SimScheduler scheduler = new SimScheduler();
     private final List<Throwable> thrown = new ArrayList<>();
-    private final HolderRuntime runtime = new HolderRuntime(
-            new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, failure) -> thrown.add(failure)));
+    private final NodeRuntime nodeRuntime =
+            new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, failure) -> thrown.add(failure));
+    private final HolderRuntime runtime = new HolderRuntime(nodeRuntime);
+
+    NodeRuntime nodeRuntime() {
+        return nodeRuntime;
+    }
 
     HolderRuntime runtime() {
         return runtime;

@@ -1,0 +1,160 @@
+package org.tallystick.internal.attachment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Projection;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.spi.storage.StorageException;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.store.InMemoryAttachments;
+
+/** One node's attachments on a {@link ScriptedLink}: a projection that lags, a chain that is replaced, and peers that lie. */
+class AttachmentServiceTest {
+
+    private static final Duration SOME_HEARTBEATS = Duration.ofSeconds(3);
+    private static final NodeId SELF = new NodeId(ScriptedLink.SELF.publicKey());
+    private static final NodeId HOLDER = new NodeId(ScriptedLink.OTHER_HOLDER.publicKey());
+    private static final NodeId STRANGER = new NodeId(MockSigner.numbered(3).publicKey());
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final ScriptedLink link = new ScriptedLink();
+    private final InMemoryAttachments disk = new InMemoryAttachments();
+    private final List<ErasureOrder> told = new ArrayList<>();
+    private AttachmentService service;
+
+    private AttachmentService open() {
+        HolderOptions options = new HolderOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(told::add));
+        HolderSetup setup = new HolderSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options);
+        return AttachmentService.open(setup, link, time.nodeRuntime(), new MockVerifier());
+    }
+
+    @BeforeEach
+    void start() {
+        service = open();
+        service.start(null);
+        time.pass(SOME_HEARTBEATS);
+    }
+
+    @Test
+    void aFinalBlockStartsTheErasureWithoutAHeartbeat() {
+        time.pass(Duration.ofMillis(300));
+        link.order(ScriptedLink.TOWN);
+        service.onFinalBlocks();
+        time.pass(Duration.ofMillis(200));
+        assertThat(link.confirmed()).isOne();
+    }
+
+    @Test
+    void anOrderThatDoesNotNameTheNodeReachesItsHostAndCostsNoCall() {
+        ErasureOrder order = link.order(ScriptedLink.ARCHIVE);
+        time.pass(SOME_HEARTBEATS);
+        assertThat(told).containsExactly(order);
+        assertThat(link.calls).noneMatch(Confirm.class::isInstance);
+    }
+
+    @Test
+    void theNodeConfirmsOnlyAsFarAsItsProjectionHasErasedAndNotWithoutATableThatItHad() {
+        link.projection = Optional.of(new Projection.Erased(-1, Set.of()));
+        ErasureOrder first = link.order(ScriptedLink.TOWN);
+        link.order(ScriptedLink.TOWN);
+        time.pass(SOME_HEARTBEATS);
+        assertThat(link.confirmed()).isZero();
+
+        link.projection = Optional.of(new Projection.Erased(first.height(), Set.of("the table claims")));
+        time.pass(SOME_HEARTBEATS);
+        assertThat(link.confirmed()).isOne();
+
+        link.projection = Optional.of(new Projection.Erased(Long.MAX_VALUE, Set.of()));
+        time.pass(SOME_HEARTBEATS);
+        assertThat(link.confirmed()).isOne();
+        assertThat(service.warnings()).singleElement().asString().contains("the table claims", "declare-loss=");
+    }
+
+    @Test
+    void afterItsChainIsReplacedTheNodeChecksInAndCarriesOutTheNewOrderOfAnOldTurn() {
+        ErasureOrder lost = link.order(ScriptedLink.TOWN);
+        time.pass(SOME_HEARTBEATS);
+        link.calls.clear();
+
+        link.loseHistory();
+        ErasureOrder ofNewHistory = link.order(ScriptedLink.TOWN);
+        time.pass(SOME_HEARTBEATS);
+
+        assertThat(told).containsExactly(lost, ofNewHistory);
+        assertThat(link.calls).hasExactlyElementsOfTypes(CheckIn.class, Confirm.class);
+    }
+
+    @Test
+    void aNodeWithoutTheVolumeThatItHadDoesNotOpen() {
+        service.close();
+        disk.files.clear();
+        assertThatThrownBy(this::open)
+                .isInstanceOfSatisfying(
+                        StorageException.class,
+                        refusal -> assertThat(refusal.kind()).isEqualTo(StorageException.Kind.LOST));
+    }
+
+    /** Sends a request as a peer, and returns why the node has denied it. */
+    private String denialOf(NodeId peer, Bytes request) {
+        SealedChannel channel = new SealedChannel(
+                (to, payload) -> {
+                    service.received(peer, payload);
+                    return true;
+                },
+                time.runtime(),
+                link.chainId());
+        CompletableFuture<Bytes> answer = channel.ask(SELF, request, Duration.ofMinutes(1));
+        time.pass(Duration.ofSeconds(10));
+        while (!link.sent.isEmpty()) {
+            channel.received(SELF, link.sent.remove());
+        }
+        time.passMoment();
+        return SimulatedTime.failureOf(answer).getMessage();
+    }
+
+    private static Bytes offerValidFor(Duration time) {
+        AccountId parent = new AccountId(Hash.ZERO);
+        DepositTerms terms = new DepositTerms(
+                "Bill", ScriptedLink.BENEFITS, parent, parent, Optional.empty(), ScriptedLink.NOW.plus(time));
+        return PeerRequestCodec.encode(new PeerRequest.Offer(new Deposit(terms, Hash.ZERO, List.of())));
+    }
+
+    @Test
+    void theNodeSignsNoOfferOfAStrangerOfAWrongTimeOrWithoutItsBytes() {
+        Bytes timely = offerValidFor(AttachmentsContract.DEPOSIT_TIME);
+        assertThat(denialOf(STRANGER, timely)).contains("is no holder");
+        assertThat(denialOf(HOLDER, offerValidFor(Duration.ofSeconds(-1)))).contains("clocks differ");
+        assertThat(denialOf(HOLDER, offerValidFor(Duration.ofHours(1)))).contains("clocks differ");
+        assertThat(denialOf(HOLDER, timely)).isEqualTo("no answer in time");
+        assertThat(service.usage().count()).isZero();
+    }
+
+    @Test
+    void theNodeDeniesWhatIsMalformedTooLargeOrAboutAnAttachmentThatWasNotOffered() {
+        assertThat(denialOf(HOLDER, Bytes.fromHex("09"))).isEqualTo("unknown request 9");
+        assertThat(denialOf(HOLDER, Bytes.wrap(new byte[5_000]))).contains("too large");
+        assertThat(denialOf(HOLDER, PeerRequestCodec.encode(new PeerRequest.CopyChunk(Hash.ZERO, 0))))
+                .contains("not its holder");
+        assertThat(denialOf(HOLDER, PeerRequestCodec.encode(new PeerRequest.Readings(List.of(Hash.ZERO)))))
+                .contains("not its holder");
+    }
+}

@@ -1,0 +1,204 @@
+package org.tallystick.internal.attachment;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.Projection;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.DueFor;
+import org.tallystick.contract.attachments.AttachmentRecords.Duties;
+import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureCause;
+import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
+import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.contract.attachments.AttachmentRecords.Totals;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.testkit.MockSigner;
+
+/** A node with a register that a test writes by hand. It shows what no honest simulated ledger does. */
+final class ScriptedLink implements AttachmentLink {
+
+    static final Signer SELF = MockSigner.numbered(1);
+    static final Signer OTHER_HOLDER = MockSigner.numbered(2);
+    static final DataClass BENEFITS = new DataClass("town", "benefits");
+    static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
+    static final Custodian TOWN = new Custodian(SELF.publicKey(), "town", Optional.empty());
+    static final Custodian ARCHIVE = new Custodian(OTHER_HOLDER.publicKey(), "archive", Optional.empty());
+
+    /** The calls that the node has made. Each is final at once, in a block of its own. */
+    final List<Call<?>> calls = new ArrayList<>();
+
+    /** The messages that the node has sent. */
+    final Queue<byte[]> sent = new ArrayDeque<>();
+
+    Optional<Projection.Erased> projection = Optional.empty();
+
+    private final List<Hash> blocks = new ArrayList<>(List.of(Sha256.hash(Bytes.utf8("genesis"))));
+    private final List<ErasureOrder> orders = new ArrayList<>();
+    private CheckIn lastCheckIn = new CheckIn(StoreMark.NONE, false, List.of());
+    private long confirmed;
+    private int blocksEver;
+
+    private void addBlock() {
+        blocks.add(Sha256.hash(Bytes.utf8("block " + ++blocksEver)));
+    }
+
+    /** Puts an order into force in a new block. */
+    ErasureOrder order(Custodian... holders) {
+        addBlock();
+        long turn = orders.size() + 1L;
+        BlockRef block = head();
+        orders.add(new ErasureOrder(
+                turn,
+                ErasureCause.ORGANISATION,
+                NOW,
+                NOW,
+                OrderStatus.IN_FORCE,
+                turn,
+                block.height(),
+                NOW,
+                List.of(block.hash()),
+                List.of(holders)));
+        return orders.get(orders.size() - 1);
+    }
+
+    /** Loses all blocks, as a recovery from an old backup does. */
+    void loseHistory() {
+        blocks.subList(1, blocks.size()).clear();
+        orders.clear();
+        confirmed = 0;
+    }
+
+    long confirmed() {
+        return confirmed;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // each answer has the type that its query declares
+    public <R> R query(Query<R> query) {
+        if (query instanceof DutiesOf) {
+            Totals totals = new Totals(0, orders.size(), orders.size());
+            return (R) new Duties(totals, Optional.of(confirmed), lastCheckIn.store(), lastCheckIn.holdsFor(), 0);
+        } else if (query instanceof OrderInTurn order) {
+            return (R) Optional.of(orders.get((int) order.turn() - 1));
+        } else if (query instanceof RulesOf) {
+            return (R) new ClassRules(1, 0, List.of(TOWN, ARCHIVE), List.of(), List.of());
+        } else if (query instanceof EntryOf) {
+            return (R) Optional.empty();
+        } else if (query instanceof DueFor) {
+            return (R) List.of();
+        }
+        throw new AssertionError("not scripted: " + query);
+    }
+
+    @Override
+    public CompletableFuture<Void> call(Signer sender, Call<?> call, Duration validFor) {
+        calls.add(call);
+        addBlock();
+        if (call instanceof CheckIn checkIn) {
+            lastCheckIn = checkIn;
+        } else if (call instanceof Confirm confirm) {
+            confirmed = confirm.upTo();
+        }
+        return Steps.done();
+    }
+
+    @Override
+    public BlockRef head() {
+        return new BlockRef(blocks.size() - 1L, blocks.get(blocks.size() - 1), Hash.ZERO, NOW);
+    }
+
+    @Override
+    public Optional<Hash> hashAt(long height) {
+        return height < blocks.size() ? Optional.of(blocks.get((int) height)) : Optional.empty();
+    }
+
+    @Override
+    public ValidatorSet validators() {
+        return new ValidatorSet(0, List.of(validator(TOWN, 11), validator(ARCHIVE, 12)));
+    }
+
+    private static Validator validator(Custodian holder, int votingKey) {
+        return new Validator(
+                holder.organisation(), MockSigner.numbered(votingKey).publicKey(), new NodeId(holder.node()));
+    }
+
+    @Override
+    public Optional<Projection.Erased> projectedErasures() {
+        return projection;
+    }
+
+    @Override
+    public boolean send(NodeId to, byte[] payload) {
+        return sent.add(payload);
+    }
+
+    @Override
+    public Hash chainId() {
+        return Hash.ZERO;
+    }
+
+    @Override
+    public Instant now() {
+        return NOW;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return true;
+    }
+
+    @Override
+    public long finalTransactions() {
+        return calls.size();
+    }
+
+    @Override
+    public boolean hasRegister() {
+        return true;
+    }
+
+    @Override
+    public boolean hasMembers() {
+        return false;
+    }
+
+    @Override
+    public Optional<AccountRecord> keysOf(AccountId account) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isKnownNode(NodeId peer) {
+        return true;
+    }
+
+    @Override
+    public WitnessNote note() {
+        return WitnessNote.NONE;
+    }
+}
