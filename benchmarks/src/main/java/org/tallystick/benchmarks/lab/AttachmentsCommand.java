@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         })
 final class AttachmentsCommand implements Callable<Integer> {
 
-    private static final int RUNS_BETWEEN_REPORTS = 250;
+    private static final int RUNS_BETWEEN_REPORTS = 100;
 
     @Option(
             names = "--runs",

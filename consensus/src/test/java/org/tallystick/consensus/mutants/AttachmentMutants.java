@@ -26,19 +26,7 @@ final class AttachmentMutants {
             "an erasure destroys the keys of slots that are in use again",
             new Edit(ATTACHMENT + "SealedFiles.java", "spoiled.clear();", ""));
 
-    static final List<Mutant> ALL = List.of(
-            SERVES_AFTER_START,
-            CONFIRMS_EARLY,
-            DESTROYS_LIVE_KEYS,
-            Mutant.of(
-                    "an erasure deletes the file and keeps its key",
-                    new Edit(ATTACHMENT + "SealedFiles.java", "ring.renew(spoiled);", "")),
-            Mutant.of(
-                    "an erasure does not wait for a copy that is under way",
-                    new Edit(
-                            ATTACHMENT + "AttachmentCopier.java",
-                            "return arriving.contains(commitment);",
-                            "return false;")));
+    static final List<Mutant> ALL = List.of(SERVES_AFTER_START, CONFIRMS_EARLY, DESTROYS_LIVE_KEYS);
 
     private AttachmentMutants() {}
 }

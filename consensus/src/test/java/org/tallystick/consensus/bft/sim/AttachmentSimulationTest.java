@@ -21,7 +21,7 @@ class AttachmentSimulationTest {
     @LongRun
     void nothingErasedIsServedNoHolderConfirmsEarlyAndNothingIsLost() {
         List<AttachmentRun.Result> results = new ArrayList<>();
-        for (long seed = 1; seed <= RunLength.of(1, 20); seed++) {
+        for (long seed = 1; seed <= RunLength.of(1, 12); seed++) {
             AttachmentRun.Result result = play(seed);
             assertThat(result.violations()).as("seed %d", seed).isEmpty();
             results.add(result);

@@ -33,6 +33,7 @@ final class AttachmentWorkload {
     private static final Duration HASTY_ERASURE = Duration.ofMillis(30);
 
     private static final Duration READ_AFTER_START = Duration.ofMillis(20);
+    private static final int READINGS_AFTER_START = 3;
     private static final int WANTED_LIVE = 3;
     private static final int SMALL_SCAN = 100;
     private static final int SCAN_OF_TWO_CHUNKS = 66_000;
@@ -161,7 +162,19 @@ final class AttachmentWorkload {
             live.remove(commitment);
             ordered.add(commitment);
             holders.call(machine, new Erase(List.of(commitment)));
+            if (chance.nextInt(3) == 0) {
+                hinderErasure(holders.on(pick(named)));
+            }
         });
+    }
+
+    /** Lets a holder miss the coming order, or fail to carry it out. */
+    private void hinderErasure(SimHolder holder) {
+        if (chance.nextBoolean()) {
+            restart(holder);
+        } else {
+            forAWhile(holder.volume()::setFailing);
+        }
     }
 
     private void read(int machine, Hash commitment) {
@@ -182,8 +195,7 @@ final class AttachmentWorkload {
 
     /** A node that has just started is the most likely to have missed an order. */
     private void readAfterStart(int machine) {
-        if (!ordered.isEmpty()) {
-            Hash commitment = ordered.get(ordered.size() - 1);
+        for (Hash commitment : ordered.subList(Math.max(0, ordered.size() - READINGS_AFTER_START), ordered.size())) {
             within(READ_AFTER_START, () -> atRandomNode(List.of(machine), started -> read(started, commitment)));
         }
     }
