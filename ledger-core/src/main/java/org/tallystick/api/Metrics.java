@@ -85,31 +85,31 @@ public record Metrics(
     /** All figures by name, for monitoring systems; those of a family stand together. */
     public List<Series> series() {
         List<Series> all = new ArrayList<>();
-        all.add(one("ready", "1 when calls can become final", health.isRunning() ? 1 : 0));
-        all.add(one("health", "1 for the present state of health", Map.of("state", health.code()), 1));
-        all.add(one("block_height", "Height of the last final block", head.height()));
-        all.add(one(
+        all.add(figureOf("ready", "1 when calls can become final", health.isRunning() ? 1 : 0));
+        all.add(figureOf("health", "1 for the present state of health", Map.of("state", health.code()), 1));
+        all.add(figureOf("block_height", "Height of the last final block", head.height()));
+        all.add(figureOf(
                 "block_timestamp_seconds",
                 "Time of the last final block",
                 head.timestamp().getEpochSecond()));
-        all.add(one("epoch", "Epoch of the validators in force", epoch));
-        all.add(one("round", "View or round of the consensus engine", round));
-        all.add(one("transactions_total", "Transactions that became final", transactions));
-        all.add(one("mempool_transactions", "Transactions that wait for a block", pending));
-        all.add(one("peers", "Connected peers", peers));
-        all.add(one("quorum", "Validators that must be online", quorum));
-        all.add(one("store_bytes", "Size of the store", storeBytes));
-        all.add(one(
+        all.add(figureOf("epoch", "Epoch of the validators in force", epoch));
+        all.add(figureOf("round", "View or round of the consensus engine", round));
+        all.add(figureOf("transactions_total", "Transactions that became final", transactions));
+        all.add(figureOf("mempool_transactions", "Transactions that wait for a block", pending));
+        all.add(figureOf("peers", "Connected peers", peers));
+        all.add(figureOf("quorum", "Validators that must be online", quorum));
+        all.add(figureOf("store_bytes", "Size of the store", storeBytes));
+        all.add(figureOf(
                 "store_damaged_records",
                 "Damage that could not be repaired",
                 health.warningsOf(StoreDamage.class).stream()
                         .mapToLong(StoreDamage::count)
                         .sum()));
-        all.add(one(
+        all.add(figureOf(
                 "versions_missing",
                 "Released versions that this node lacks",
                 health.warningsOf(Health.MissingVersion.class).size()));
-        all.add(one(
+        all.add(figureOf(
                 "clock_ahead_seconds",
                 "Lead of the host's clock over the ledger's time",
                 health.warningsOf(Health.ClockDifference.class).stream()
@@ -124,16 +124,16 @@ public record Metrics(
         shares(all);
         attachments.ifPresent(usage -> attachments(all, usage));
         projection.ifPresent(lag -> {
-            all.add(one("projection_lag_blocks", "Final blocks that the database lacks", lag.blocks()));
-            all.add(one(
+            all.add(figureOf("projection_lag_blocks", "Final blocks that the database lacks", lag.blocks()));
+            all.add(figureOf(
                     "projection_lag_seconds",
                     "Time for which the database has been behind",
                     lag.time().toSeconds()));
-            all.add(one(
+            all.add(figureOf(
                     "projection_failing",
                     "1 when the last write to the database failed",
                     lag.problem().isPresent() ? 1 : 0));
-            all.add(one(
+            all.add(figureOf(
                     "projection_skipped_blocks", "Pruned blocks whose events the database lacks", lag.skippedBlocks()));
         });
         all.addAll(services);
@@ -142,7 +142,7 @@ public record Metrics(
 
     private void shares(List<Series> all) {
         for (Rejection.Reason reason : Rejection.Reason.values()) {
-            all.add(one(
+            all.add(figureOf(
                     "rejections_total",
                     "Submissions that this node rejected",
                     Map.of("reason", reason.name()),
@@ -163,19 +163,19 @@ public record Metrics(
     }
 
     private void eachQuota(List<Series> all, String name, String help, ToLongFunction<QuotaUse> figure) {
-        quotas.forEach(
-                use -> all.add(one(name, help, Map.of("organisation", use.organisation()), figure.applyAsLong(use))));
+        quotas.forEach(use ->
+                all.add(figureOf(name, help, Map.of("organisation", use.organisation()), figure.applyAsLong(use))));
     }
 
     private void each(List<Series> all, String name, String help, ToLongFunction<Participation> figure) {
-        validators.forEach(of -> all.add(one(name, help, Map.of("validator", of.name()), figure.applyAsLong(of))));
+        validators.forEach(of -> all.add(figureOf(name, help, Map.of("validator", of.name()), figure.applyAsLong(of))));
     }
 
-    private static Series one(String name, String help, long value) {
-        return one(name, help, Map.of(), value);
+    private static Series figureOf(String name, String help, long value) {
+        return figureOf(name, help, Map.of(), value);
     }
 
-    private static Series one(String name, String help, Map<String, String> labels, long value) {
+    private static Series figureOf(String name, String help, Map<String, String> labels, long value) {
         MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
         return new Series("tallystick_" + name, type, help, "", labels, (double) value);
     }
@@ -193,20 +193,20 @@ public record Metrics(
     }
 
     private static void attachments(List<Series> all, LedgerAttachments.AttachmentUsage usage) {
-        all.add(one("attachments", "Attachments held", usage.count()));
-        all.add(one("attachments_bytes", "Size of the attachments", usage.bytes()));
-        all.add(one("attachments_unnamed", "Attachments that no final call names", usage.unnamed()));
-        all.add(one(
+        all.add(figureOf("attachments", "Attachments held", usage.count()));
+        all.add(figureOf("attachments_bytes", "Size of the attachments", usage.bytes()));
+        all.add(figureOf("attachments_unnamed", "Attachments that no final call names", usage.unnamed()));
+        all.add(figureOf(
                 "attachments_unnamed_age_seconds",
                 "Age of the oldest of them",
                 usage.oldestUnnamed().toSeconds()));
-        all.add(one("attachments_missing", "Attachments still to be fetched", usage.missing()));
-        all.add(one(
+        all.add(figureOf("attachments_missing", "Attachments still to be fetched", usage.missing()));
+        all.add(figureOf(
                 "attachments_missing_elsewhere", "Copies that other holders did not show", usage.missingElsewhere()));
-        all.add(one(
+        all.add(figureOf(
                 "attachments_failing",
                 "1 while the node cannot keep, erase or confirm",
                 usage.problem().isPresent() ? 1 : 0));
-        all.add(one("attachments_open_orders", "Erasure orders not carried out yet", usage.openOrders()));
+        all.add(figureOf("attachments_open_orders", "Erasure orders not carried out yet", usage.openOrders()));
     }
 }

@@ -35,9 +35,15 @@ public record Evidence(
 
     /** Evidence from two messages in any order. */
     public static Evidence of(
-            Hash chainId, String engine, long epoch, PublicKey validator, String kind, Bytes one, Bytes other) {
-        return one.compareTo(other) < 0
-                ? new Evidence(chainId, engine, epoch, validator, kind, one, other)
-                : new Evidence(chainId, engine, epoch, validator, kind, other, one);
+            Hash chainId,
+            String engine,
+            long epoch,
+            PublicKey validator,
+            String kind,
+            Bytes message,
+            Bytes conflicting) {
+        return message.compareTo(conflicting) < 0
+                ? new Evidence(chainId, engine, epoch, validator, kind, message, conflicting)
+                : new Evidence(chainId, engine, epoch, validator, kind, conflicting, message);
     }
 }

@@ -57,13 +57,13 @@ final class SchemaJson {
     private String name(RecordType record) {
         List<Object> fields = new ArrayList<>();
         for (RecordType.Field field : record.fields()) {
-            Map<String, Object> one = object("name", field.name());
-            one.putAll(type(field.type()));
+            Map<String, Object> entry = object("name", field.name());
+            entry.putAll(type(field.type()));
             if (field.published()) {
-                one.put("published", true);
+                entry.put("published", true);
             }
-            field.unit().ifPresent(unit -> one.put("unit", unit));
-            fields.add(one);
+            field.unit().ifPresent(unit -> entry.put("unit", unit));
+            fields.add(entry);
         }
         types.put(record.name(), fields);
         return record.name();

@@ -125,15 +125,15 @@ class GoldenFormatsTest {
 
     private void transaction() {
         EncodedTransaction both = signed(5, List.of(fill(0xaa), fill(0xbb)), List.of(b, a));
-        EncodedTransaction one = signed(6, List.of(), List.of(a));
+        EncodedTransaction signedOnce = signed(6, List.of(), List.of(a));
         actual.put("transaction", both.bytes());
         actual.put("transaction.id", both.id().toBytes());
         actual.put("transaction.message", Bytes.wrap(TransactionCodec.signingMessage(fill(1), both.id())));
         actual.put("transaction.leaf", both.leaf().toBytes());
-        actual.put("block.body", BlockCodec.encodeBody(List.of(both, one)));
+        actual.put("block.body", BlockCodec.encodeBody(List.of(both, signedOnce)));
         actual.put(
                 "block.transactionRoot",
-                BlockCodec.transactionRoot(List.of(both, one)).toBytes());
+                BlockCodec.transactionRoot(List.of(both, signedOnce)).toBytes());
     }
 
     private EncodedTransaction signed(long sequence, List<Hash> attachments, List<PrivateKey> keys) {

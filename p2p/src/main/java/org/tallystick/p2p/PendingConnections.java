@@ -101,13 +101,13 @@ final class PendingConnections {
         Connection found = null;
         long lowest = Long.MAX_VALUE;
         for (Map.Entry<Connection, Origin> entry : networks.entrySet()) {
-            Connection one = entry.getKey();
+            Connection candidate = entry.getKey();
             @SuppressWarnings("EnumOrdinal") // stages are in their order
-            int progress = 2 * one.stage().ordinal() + Long.signum(one.bytesReceived());
+            int progress = 2 * candidate.stage().ordinal() + Long.signum(candidate.bytesReceived());
             long merit = progress - ((long) entry.getValue().load << Integer.SIZE);
             if (merit < lowest) {
                 lowest = merit;
-                found = one;
+                found = candidate;
             }
         }
         return found;

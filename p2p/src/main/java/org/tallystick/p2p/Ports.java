@@ -171,7 +171,7 @@ final class Ports {
         open.forEach(connection -> connection.end(DisconnectReason.SHUTTING_DOWN, "the node is closing"));
         // Peers close when they have read the goodbye; those that do not are not waited for.
         Countdown countdown = new Countdown(sockets.size(), io::stop);
-        List.copyOf(sockets).forEach(connection -> connection.whenClosed(countdown::one));
+        List.copyOf(sockets).forEach(connection -> connection.whenClosed(countdown::countDown));
         io.schedule(FAREWELL, () -> {
             // Before the thread ends, as it alone gives back what still waits to be written.
             List.copyOf(sockets)
@@ -215,7 +215,7 @@ final class Ports {
             }
         }
 
-        void one() {
+        void countDown() {
             if (--left == 0) {
                 task.run();
             }

@@ -20,26 +20,27 @@ class HandshakeTest extends TransportTestBase {
 
     @Test
     void bothSidesLearnThatTheirChainsDiffer() {
-        TestNode one = start(1, transport());
-        TestNode two = start(2, OTHER_CHAIN, 1, id -> true, transport(one));
+        TestNode node1 = start(1, transport());
+        TestNode node2 = start(2, OTHER_CHAIN, 1, id -> true, transport(node1));
         await(
                 "the reason on both sides",
-                () -> knowsWhy(one, DisconnectReason.WRONG_CHAIN) && knowsWhy(two, DisconnectReason.WRONG_CHAIN));
-        ConnectionRejection rejection = rejections(one).get(0);
+                () -> knowsWhy(node1, DisconnectReason.WRONG_CHAIN) && knowsWhy(node2, DisconnectReason.WRONG_CHAIN));
+        ConnectionRejection rejection = rejections(node1).get(0);
         assertThat(rejection.text()).contains(CHAIN.toHex()).contains(OTHER_CHAIN.toHex());
-        assertThat(rejection.peer()).isEqualTo(Optional.of(two.id()));
-        assertThat(one.listener().connected()).isEmpty();
-        assertThat(two.listener().connected()).isEmpty();
+        assertThat(rejection.peer()).isEqualTo(Optional.of(node2.id()));
+        assertThat(node1.listener().connected()).isEmpty();
+        assertThat(node2.listener().connected()).isEmpty();
     }
 
     @Test
     void bothSidesLearnThatTheirVersionsDiffer() {
-        TestNode one = start(1, transport());
-        TestNode two = start(2, CHAIN, 7, id -> true, transport(one));
+        TestNode node1 = start(1, transport());
+        TestNode node2 = start(2, CHAIN, 7, id -> true, transport(node1));
         await(
                 "the reason on both sides",
-                () -> knowsWhy(one, DisconnectReason.WRONG_VERSION) && knowsWhy(two, DisconnectReason.WRONG_VERSION));
-        assertThat(rejections(one).get(0).text()).contains("version 1").contains("7");
+                () -> knowsWhy(node1, DisconnectReason.WRONG_VERSION)
+                        && knowsWhy(node2, DisconnectReason.WRONG_VERSION));
+        assertThat(rejections(node1).get(0).text()).contains("version 1").contains("7");
     }
 
     @Test
@@ -52,99 +53,99 @@ class HandshakeTest extends TransportTestBase {
 
     @Test
     void aNodeThatIsNotAdmittedIsToldSo() {
-        TestNode one = start(1, CHAIN, 1, id -> false, transport());
-        TestNode two = start(2, transport(one));
+        TestNode node1 = start(1, CHAIN, 1, id -> false, transport());
+        TestNode node2 = start(2, transport(node1));
         await(
                 "the reason on both sides",
-                () -> rejected(one, true, DisconnectReason.NOT_ADMITTED)
-                        && rejected(two, false, DisconnectReason.NOT_ADMITTED));
-        assertThat(rejections(two).get(0).text()).contains(two.id().toString());
+                () -> rejected(node1, true, DisconnectReason.NOT_ADMITTED)
+                        && rejected(node2, false, DisconnectReason.NOT_ADMITTED));
+        assertThat(rejections(node2).get(0).text()).contains(node2.id().toString());
     }
 
     @Test
     void aNodeThatWasBehindSoonDialsThePeerItRejected() {
         AtomicInteger asked = new AtomicInteger();
         Duration brief = Duration.ofMillis(10);
-        TestNode one = start(1, transport());
+        TestNode node1 = start(1, transport());
         TestNode behind = start(
                 2,
                 CHAIN,
                 1,
                 id -> asked.incrementAndGet() > 3,
-                timed(t -> t.withRetry(brief, brief, Duration.ofHours(1)), one));
-        awaitConnected(one, behind);
+                timed(t -> t.withRetry(brief, brief, Duration.ofHours(1)), node1));
+        awaitConnected(node1, behind);
     }
 
     @Test
     void aNodeThatIsNoLongerAdmittedIsSentAway() {
         boolean[] admitted = {true};
-        TestNode one = start(
+        TestNode node1 = start(
                 1,
                 CHAIN,
                 1,
                 id -> admitted[0],
                 timed(t -> t.withKeepAlive(Duration.ofMillis(80), Duration.ofSeconds(9))));
-        TestNode two = start(2, transport(one));
-        awaitConnected(one, two);
+        TestNode node2 = start(2, transport(node1));
+        awaitConnected(node1, node2);
         admitted[0] = false;
-        await("the end", () -> rejected(two, false, DisconnectReason.NOT_ADMITTED));
-        assertThat(one.listener().disconnected().get(0).reason()).contains("NOT_ADMITTED");
+        await("the end", () -> rejected(node2, false, DisconnectReason.NOT_ADMITTED));
+        assertThat(node1.listener().disconnected().get(0).reason()).contains("NOT_ADMITTED");
     }
 
     @Test
     void aNodeDoesNotConnectWithItself() throws Exception {
-        TestNode one = start(1, transport());
-        RawPeer itself = connect(one, 1);
+        TestNode node1 = start(1, transport());
+        RawPeer itself = connect(node1, 1);
         assertThat(itself.readGoodbye()).isEqualTo(DisconnectReason.SELF);
-        assertThat(one.listener().connected()).isEmpty();
+        assertThat(node1.listener().connected()).isEmpty();
     }
 
     @Test
     void aNodeThatIsGivenItsOwnAddressConnectsOnlyWithOthers() {
         TestNode first = start(1, transport());
         NettyTransport again = NettyTransport.listen(addressOf(first)).timings(NettyTransportTest.FAST);
-        TestNode two = start(2, transport());
+        TestNode node2 = start(2, transport());
         first.close();
-        TestNode one = start(1, again.bootstrap(NettyTransportTest.addresses(List.of(first, two))));
-        awaitConnected(one, two);
-        assertThat(one.network().peers()).hasSize(1);
-        assertThat(one.listener().connected()).containsExactly(two.id());
+        TestNode node1 = start(1, again.bootstrap(NettyTransportTest.addresses(List.of(first, node2))));
+        awaitConnected(node1, node2);
+        assertThat(node1.network().peers()).hasSize(1);
+        assertThat(node1.listener().connected()).containsExactly(node2.id());
     }
 
     @Test
     void aFullNodeSaysSo() {
-        TestNode one = start(1, transport().limits(TransportLimits.DEFAULT.withMaxPeers(1)));
-        TestNode two = start(2, transport(one));
-        awaitConnected(one, two);
-        TestNode three = start(3, transport(one));
-        await("the reason", () -> rejected(three, false, DisconnectReason.FULL));
-        assertThat(one.knows(two)).isTrue();
+        TestNode node1 = start(1, transport().limits(TransportLimits.DEFAULT.withMaxPeers(1)));
+        TestNode node2 = start(2, transport(node1));
+        awaitConnected(node1, node2);
+        TestNode node3 = start(3, transport(node1));
+        await("the reason", () -> rejected(node3, false, DisconnectReason.FULL));
+        assertThat(node1.knows(node2)).isTrue();
     }
 
     @Test
     void strangersDoNotKeepAnEssentialNodeOut() {
         NettyTransport small = transport().limits(TransportLimits.DEFAULT.withMaxPeers(1));
-        TestNode one = start(1, small, idOf(3)::equals);
-        TestNode two = start(2, transport(one));
-        awaitConnected(one, two);
-        TestNode three = start(3, transport(one));
-        awaitConnected(one, three);
-        await("the reason", () -> rejected(two, false, DisconnectReason.FULL));
-        assertThat(one.network().peers()).hasSize(1);
-        assertThat(one.knows(three)).isTrue();
+        TestNode node1 = start(1, small, idOf(3)::equals);
+        TestNode node2 = start(2, transport(node1));
+        awaitConnected(node1, node2);
+        TestNode node3 = start(3, transport(node1));
+        awaitConnected(node1, node3);
+        await("the reason", () -> rejected(node2, false, DisconnectReason.FULL));
+        assertThat(node1.network().peers()).hasSize(1);
+        assertThat(node1.knows(node3)).isTrue();
     }
 
     @Test
     void anEssentialNodeIsDialledAlsoByOneThatIsFull() {
-        TestNode three = start(3, transport());
-        InetSocketAddress address = addressOf(three);
-        three.close();
+        TestNode node3 = start(3, transport());
+        InetSocketAddress address = addressOf(node3);
+        node3.close();
         NettyTransport small = transport().limits(TransportLimits.DEFAULT.withMaxPeers(1));
-        TestNode one = start(1, small.bootstrap(List.of(address)), idOf(3)::equals);
-        TestNode two = start(2, transport(one));
-        awaitConnected(one, two);
+        TestNode node1 = start(1, small.bootstrap(List.of(address)), idOf(3)::equals);
+        TestNode node2 = start(2, transport(node1));
+        awaitConnected(node1, node2);
         TestNode back = start(3, NettyTransport.listen(address).timings(NettyTransportTest.FAST));
-        awaitConnected(one, back);
+        awaitConnected(node1, back);
     }
 
     @Test
@@ -175,22 +176,22 @@ class HandshakeTest extends TransportTestBase {
 
     @Test
     void aBannedPeerStaysOutUntilTheBanEnds() {
-        TestNode one = start(1, timed(t -> t.withBan(Duration.ofSeconds(3))));
-        TestNode two = start(2, transport(one));
-        awaitConnected(one, two);
+        TestNode node1 = start(1, timed(t -> t.withBan(Duration.ofSeconds(3))));
+        TestNode node2 = start(2, transport(node1));
+        awaitConnected(node1, node2);
         for (int i = 0; i < 10; i++) {
-            one.network().penalize(two.id(), "nonsense");
+            node1.network().penalize(node2.id(), "nonsense");
         }
         await(
                 "it is rejected when it comes back",
-                () -> rejections(two).stream()
+                () -> rejections(node2).stream()
                         .anyMatch(r -> !r.byUs()
                                 && r.code() == DisconnectReason.BANNED
                                 && r.text().startsWith("banned for")));
-        assertThat(two.listener().disconnected().get(0).reason())
+        assertThat(node2.listener().disconnected().get(0).reason())
                 .contains("BANNED")
                 .contains("nonsense");
-        await("it is let in again", () -> two.listener().connected().size() == 2);
+        await("it is let in again", () -> node2.listener().connected().size() == 2);
     }
 
     private static boolean knowsWhy(TestNode node, DisconnectReason code) {

@@ -26,8 +26,8 @@ class ItemCacheTest {
                 latest.remove(latest.keySet().iterator().next());
             }
             for (int number = 0; number < 300; number++) {
-                Hash one = TransportTestBase.item(number);
-                assertThat(cache.find(one)).isEqualTo(latest.getOrDefault(one, ItemCache.ABSENT));
+                Hash itemId = TransportTestBase.item(number);
+                assertThat(cache.find(itemId)).isEqualTo(latest.getOrDefault(itemId, ItemCache.ABSENT));
             }
         }
     }

@@ -177,11 +177,11 @@ class LifecycleTest extends TransportTestBase {
 
     @Test
     void theSecondKindOfSocketsWorksAsWell() {
-        TestNode one = start(1, transport().withoutNative());
-        TestNode two = start(2, transport(one).withoutNative());
-        awaitConnected(one, two);
-        one.network().send(two.id(), MessageKind.CONSENSUS, new byte[3_000_000]);
-        await("the message", () -> two.listener().messages().size() == 1);
+        TestNode node1 = start(1, transport().withoutNative());
+        TestNode node2 = start(2, transport(node1).withoutNative());
+        awaitConnected(node1, node2);
+        node1.network().send(node2.id(), MessageKind.CONSENSUS, new byte[3_000_000]);
+        await("the message", () -> node2.listener().messages().size() == 1);
     }
 
     @Test
@@ -200,18 +200,18 @@ class LifecycleTest extends TransportTestBase {
     private void cycle(int times) {
         InetSocketAddress address = null;
         for (int i = 0; i < times; i++) {
-            try (TestNode one = start(1, address == null ? transport() : NettyTransport.listen(address));
-                    TestNode two = start(2, transport(one))) {
-                address = addressOf(one); // the same each time, so it must have become free
-                awaitConnected(one, two);
-                one.network().send(two.id(), MessageKind.CONSENSUS, new byte[100_000]);
-                two.network().publish(Topic.TRANSACTIONS, item(i), new byte[300]);
+            try (TestNode node1 = start(1, address == null ? transport() : NettyTransport.listen(address));
+                    TestNode node2 = start(2, transport(node1))) {
+                address = addressOf(node1); // the same each time, so it must have become free
+                awaitConnected(node1, node2);
+                node1.network().send(node2.id(), MessageKind.CONSENSUS, new byte[100_000]);
+                node2.network().publish(Topic.TRANSACTIONS, item(i), new byte[300]);
                 await(
                         "both",
-                        () -> two.listener().messages().size() == 1
-                                && one.listener().gossip().size() == 1);
+                        () -> node2.listener().messages().size() == 1
+                                && node1.listener().gossip().size() == 1);
                 if (i % 10 == 0) { // may be cut off, which takes the time that peers have for a farewell
-                    one.network().send(two.id(), MessageKind.SYNC_RESPONSE, new byte[5_000_000]);
+                    node1.network().send(node2.id(), MessageKind.SYNC_RESPONSE, new byte[5_000_000]);
                 }
             }
         }

@@ -166,13 +166,13 @@ final class RawPeer implements AutoCloseable {
     }
 
     /** Reads until a frame of one of these types. */
-    Frame expectAny(FrameType one, FrameType other) throws IOException {
+    Frame expectAny(FrameType either, FrameType or) throws IOException {
         Frame frame = read();
-        while (frame != null && frame.type() != one && frame.type() != other) {
+        while (frame != null && frame.type() != either && frame.type() != or) {
             frame = read();
         }
         if (frame == null) {
-            throw new IOException("the end instead of " + one + " or " + other);
+            throw new IOException("the end instead of " + either + " or " + or);
         }
         return frame;
     }

@@ -59,12 +59,12 @@ class TopologyTest extends TransportTestBase {
     @Test
     void nodesLearnOfEachOtherThroughACommonPeer() {
         TestNode hub = start(1, transport());
-        TestNode two = start(2, transport(hub));
-        TestNode three = start(3, transport(hub));
-        awaitConnected(two, three);
-        TestNode four = start(4, transport(three));
-        awaitConnected(four, hub);
-        awaitConnected(four, two);
+        TestNode node2 = start(2, transport(hub));
+        TestNode node3 = start(3, transport(hub));
+        awaitConnected(node2, node3);
+        TestNode node4 = start(4, transport(node3));
+        awaitConnected(node4, hub);
+        awaitConnected(node4, node2);
     }
 
     @Test
@@ -204,17 +204,17 @@ class TopologyTest extends TransportTestBase {
 
     @Test
     void aNodeComesBackToPeersThatKilledItsConnectionWithinMoments() throws Exception {
-        TestNode one = start(1, transport());
-        TestNode two = start(
-                2, timed(t -> t.withRetry(Duration.ofMillis(20), Duration.ofMillis(50), Duration.ofSeconds(1)), one));
-        awaitConnected(one, two);
-        InetSocketAddress address = addressOf(one);
-        one.close();
-        await("the end", () -> two.listener().disconnected().size() == 1);
-        assertThat(two.listener().disconnected().get(0).reason()).contains("SHUTTING_DOWN");
+        TestNode node1 = start(1, transport());
+        TestNode node2 = start(
+                2, timed(t -> t.withRetry(Duration.ofMillis(20), Duration.ofMillis(50), Duration.ofSeconds(1)), node1));
+        awaitConnected(node1, node2);
+        InetSocketAddress address = addressOf(node1);
+        node1.close();
+        await("the end", () -> node2.listener().disconnected().size() == 1);
+        assertThat(node2.listener().disconnected().get(0).reason()).contains("SHUTTING_DOWN");
         TestNode back = start(1, NettyTransport.listen(address).timings(NettyTransportTest.FAST));
-        awaitConnected(back, two);
-        assertThat(two.network().peers().iterator().next().inbound()).isFalse();
+        awaitConnected(back, node2);
+        assertThat(node2.network().peers().iterator().next().inbound()).isFalse();
     }
 
     /** One that gives up no peer while a test runs. */
@@ -266,12 +266,12 @@ class TopologyTest extends TransportTestBase {
     /** Three nodes of which the outer two do not admit each other. */
     private TestNode[] line() {
         Predicate<NodeId> middle = id -> id.equals(idOf(2));
-        TestNode one = start(1, CHAIN, 1, middle, transport());
-        TestNode two = start(2, transport(one));
-        TestNode three = start(3, CHAIN, 1, middle, transport(two));
-        awaitConnected(one, two);
-        awaitConnected(two, three);
-        return new TestNode[] {one, two, three};
+        TestNode node1 = start(1, CHAIN, 1, middle, transport());
+        TestNode node2 = start(2, transport(node1));
+        TestNode node3 = start(3, CHAIN, 1, middle, transport(node2));
+        awaitConnected(node1, node2);
+        awaitConnected(node2, node3);
+        return new TestNode[] {node1, node2, node3};
     }
 
     private static Wire.Address address(String host, int port) {

@@ -129,8 +129,8 @@ abstract class TransportTestBase {
                 .until(condition);
     }
 
-    static void awaitConnected(TestNode one, TestNode other) {
-        await("both know each other", () -> one.knows(other) && other.knows(one));
+    static void awaitConnected(TestNode node, TestNode other) {
+        await("both know each other", () -> node.knows(other) && other.knows(node));
     }
 
     @AfterEach

@@ -35,24 +35,24 @@ public class BlockCodecBenchmark {
     private final MessageDigest digest = Sha256.digest();
     private List<EncodedTransaction> transactions = List.of();
     private Bytes body = Bytes.EMPTY;
-    private byte[] one = {};
+    private byte[] encodedTransaction = {};
 
     /** Makes the block. */
     @Setup
     public void prepare() {
         transactions = new Transfers(Hash.ZERO, SIZE).next(SIZE);
         body = BlockCodec.encodeBody(transactions);
-        one = transactions.get(0).bytes().toArray();
+        encodedTransaction = transactions.get(0).bytes().toArray();
     }
 
     /** The JDK's SHA-256 twice over each. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public byte[] rawTwoHashes() {
-        byte[] last = one;
+        byte[] last = encodedTransaction;
         for (int i = 0; i < SIZE; i++) {
-            digest.digest(one);
-            last = digest.digest(one);
+            digest.digest(encodedTransaction);
+            last = digest.digest(encodedTransaction);
         }
         return last;
     }

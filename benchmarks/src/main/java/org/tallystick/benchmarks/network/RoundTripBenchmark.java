@@ -46,8 +46,8 @@ public class RoundTripBenchmark {
 
     private final byte[] message = new byte[SIZE];
     private final SynchronousQueue<byte[]> answers = new SynchronousQueue<>();
-    private End one;
-    private End other;
+    private End sender;
+    private End echo;
     private LoopbackEcho bare;
 
     /** One end: a transport and what it runs on. */
@@ -121,10 +121,10 @@ public class RoundTripBenchmark {
     /** Connects. */
     @Setup
     public void connect() throws IOException, InterruptedException {
-        other = new End(2, List.of(), (from, payload) -> other.send(from, payload));
-        one = new End(1, List.of(other.address()), (from, payload) -> hand(payload));
-        one.connected.await();
-        other.connected.await();
+        echo = new End(2, List.of(), (from, payload) -> echo.send(from, payload));
+        sender = new End(1, List.of(echo.address()), (from, payload) -> hand(payload));
+        sender.connected.await();
+        echo.connected.await();
         bare = new LoopbackEcho(SIZE);
     }
 
@@ -145,7 +145,7 @@ public class RoundTripBenchmark {
     /** Over the transport. */
     @Benchmark
     public byte[] message() throws InterruptedException {
-        one.send(End.id(2), message);
+        sender.send(End.id(2), message);
         return answers.take();
     }
 
@@ -153,7 +153,7 @@ public class RoundTripBenchmark {
     @TearDown
     public void close() throws IOException {
         bare.close();
-        one.close();
-        other.close();
+        sender.close();
+        echo.close();
     }
 }

@@ -141,7 +141,7 @@ final class ChainInMemory implements Transport {
         }
 
         @Override
-        public void penalize(NodeId one, String reason) {
+        public void penalize(NodeId culprit, String reason) {
             throw new IllegalStateException("the chain is refused: " + reason);
         }
 

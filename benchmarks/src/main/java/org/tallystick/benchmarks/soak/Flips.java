@@ -251,10 +251,10 @@ final class Flips implements Callable<Integer> {
         }
         try (var channel = java.nio.channels.FileChannel.open(
                 copy.resolve(damaged.toString()), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            var one = java.nio.ByteBuffer.allocate(1);
-            channel.read(one, place);
-            one.put(0, (byte) (one.get(0) ^ (1 << bit)));
-            channel.write(one.rewind(), place);
+            var singleByte = java.nio.ByteBuffer.allocate(1);
+            channel.read(singleByte, place);
+            singleByte.put(0, (byte) (singleByte.get(0) ^ (1 << bit)));
+            channel.write(singleByte.rewind(), place);
         }
         return copy;
     }

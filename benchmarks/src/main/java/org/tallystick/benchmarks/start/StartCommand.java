@@ -108,16 +108,16 @@ public final class StartCommand implements Callable<Integer> {
         double[] nodeOwn = new double[looks];
         double[] bareOwn = new double[looks];
         for (int i = 0; i < looks; i++) {
-            try (Started one = Started.of(
+            try (Started nodeJvm = Started.of(
                             flags(),
                             ReadyNode.class,
                             List.of(directory.resolve("node-0").toString()));
-                    Started other = Started.of(flags(), BareJvm.class, List.of())) {
+                    Started bareJvm = Started.of(flags(), BareJvm.class, List.of())) {
                 TimeUnit.MILLISECONDS.sleep(idleMillis);
-                node[i] = one.mebibytes("VmRSS");
-                bare[i] = other.mebibytes("VmRSS");
-                nodeOwn[i] = one.mebibytes("RssAnon");
-                bareOwn[i] = other.mebibytes("RssAnon");
+                node[i] = nodeJvm.mebibytes("VmRSS");
+                bare[i] = bareJvm.mebibytes("VmRSS");
+                nodeOwn[i] = nodeJvm.mebibytes("RssAnon");
+                bareOwn[i] = bareJvm.mebibytes("RssAnon");
             }
         }
         figures.put("idle_rss_mib", median(node));

@@ -74,8 +74,8 @@ class LabTest {
 
     @Test
     void aSweepGoesOnWhereItStoppedAndShardsAreMerged() throws Exception {
-        Path one = directory.resolve("one");
-        Path two = directory.resolve("two");
+        Path firstShard = directory.resolve("one");
+        Path secondShard = directory.resolve("two");
         String[] sweep = {
             "compare",
             "--validators",
@@ -89,17 +89,19 @@ class LabTest {
             "--threads",
             "1"
         };
-        assertThat(lab(with(sweep, "--out", one, "--shard", "1/2"))).isZero();
-        assertThat(lab(with(sweep, "--out", two, "--shard", "2/2"))).isZero();
-        assertThat(one.resolve("runs").toFile().list()).hasSize(2);
-        Path first = one.resolve("runs").resolve(one.resolve("runs").toFile().list()[0]);
+        assertThat(lab(with(sweep, "--out", firstShard, "--shard", "1/2"))).isZero();
+        assertThat(lab(with(sweep, "--out", secondShard, "--shard", "2/2"))).isZero();
+        assertThat(firstShard.resolve("runs").toFile().list()).hasSize(2);
+        Path first = firstShard
+                .resolve("runs")
+                .resolve(firstShard.resolve("runs").toFile().list()[0]);
         Object before = Files.getLastModifiedTime(first);
-        assertThat(lab(with(sweep, "--out", one, "--shard", "1/2", "--merge", two)))
+        assertThat(lab(with(sweep, "--out", firstShard, "--shard", "1/2", "--merge", secondShard)))
                 .isZero();
         assertThat(Files.getLastModifiedTime(first)).isEqualTo(before);
-        assertThat(one.resolve("runs").toFile().list()).hasSize(4);
-        assertThat(Files.readAllLines(one.resolve("results.csv"))).hasSize(5);
-        assertThat(Files.readString(one.resolve("index.html"))).contains("<svg", "4 of 4 runs", "crash=1");
+        assertThat(firstShard.resolve("runs").toFile().list()).hasSize(4);
+        assertThat(Files.readAllLines(firstShard.resolve("results.csv"))).hasSize(5);
+        assertThat(Files.readString(firstShard.resolve("index.html"))).contains("<svg", "4 of 4 runs", "crash=1");
     }
 
     @Test

@@ -221,8 +221,8 @@ final class BftBlockTree {
     }
 
     @SuppressWarnings("ReferenceEquality") // the hash is the same, and bodies are long
-    private static boolean sameCopy(ProposedBlock one, ProposedBlock other) {
-        return one == other;
+    private static boolean sameCopy(ProposedBlock first, ProposedBlock second) {
+        return first == second;
     }
 
     /** Blocks that could not be judged may be now. */

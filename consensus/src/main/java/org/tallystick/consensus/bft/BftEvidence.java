@@ -68,19 +68,19 @@ final class BftEvidence implements EvidenceVerifier {
     }
 
     /** The kind of equivocation that two votes of a validator are, in either order, if any. */
-    static Optional<String> contradiction(Vote one, Vote other, boolean leading) {
-        if (one.view() != other.view() || one.subject().equals(other.subject())) {
+    static Optional<String> contradiction(Vote first, Vote second, boolean leading) {
+        if (first.view() != second.view() || first.subject().equals(second.subject())) {
             return Optional.empty();
         }
-        if (one.kind() == other.kind()) {
-            return switch (one.kind()) {
+        if (first.kind() == second.kind()) {
+            return switch (first.kind()) {
                 case NOTARIZE -> Optional.of(leading ? TWO_PROPOSALS : TWO_NOTARIZE_VOTES);
                 case FINALIZE -> Optional.of(TWO_FINALIZE_VOTES);
                 case NULLIFY -> Optional.empty();
             };
         }
-        boolean finalized = one.kind() == VoteKind.FINALIZE || other.kind() == VoteKind.FINALIZE;
-        boolean nullified = one.kind() == VoteKind.NULLIFY || other.kind() == VoteKind.NULLIFY;
+        boolean finalized = first.kind() == VoteKind.FINALIZE || second.kind() == VoteKind.FINALIZE;
+        boolean nullified = first.kind() == VoteKind.NULLIFY || second.kind() == VoteKind.NULLIFY;
         return finalized && nullified ? Optional.of(FINALIZE_AND_NULLIFY) : Optional.empty();
     }
 

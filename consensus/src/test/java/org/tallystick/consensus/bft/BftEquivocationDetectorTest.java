@@ -10,8 +10,8 @@ import org.tallystick.spi.consensus.ProposedBlock;
 class BftEquivocationDetectorTest {
     private final Probe probe = Probe.running(4, 3);
     private final ProposedBlock genesis = probe.ledger.head();
-    private final ProposedBlock one = probe.block(1, genesis, 5);
-    private final ProposedBlock two = probe.block(1, genesis, 6);
+    private final ProposedBlock blockA = probe.block(1, genesis, 5);
+    private final ProposedBlock blockB = probe.block(1, genesis, 6);
 
     private void assertAccused(int validator, String kind, Vote first, Vote second) {
         assertThat(probe.effects(Effect.ReportEquivocation.class))
@@ -21,15 +21,16 @@ class BftEquivocationDetectorTest {
 
     @Test
     void twoProposals() {
-        probe.receive(1, probe.proposal(1, 0, one));
-        probe.receive(1, probe.proposal(1, 0, two));
-        assertAccused(1, "two-proposals", probe.vote(1, Probe.notarize(1, one)), probe.vote(1, Probe.notarize(1, two)));
+        probe.receive(1, probe.proposal(1, 0, blockA));
+        probe.receive(1, probe.proposal(1, 0, blockB));
+        assertAccused(
+                1, "two-proposals", probe.vote(1, Probe.notarize(1, blockA)), probe.vote(1, Probe.notarize(1, blockB)));
     }
 
     @Test
     void twoNotarizeVotes() {
-        Vote first = probe.vote(0, Probe.notarize(1, one));
-        Vote second = probe.vote(0, Probe.notarize(1, two));
+        Vote first = probe.vote(0, Probe.notarize(1, blockA));
+        Vote second = probe.vote(0, Probe.notarize(1, blockB));
         probe.receive(0, first);
         probe.receive(2, second);
         assertAccused(0, "two-notarize-votes", first, second);
@@ -37,15 +38,15 @@ class BftEquivocationDetectorTest {
 
     @Test
     void twoFinalizeVotes() {
-        Vote first = probe.vote(0, Probe.finalize(1, one));
-        Vote second = probe.vote(0, Probe.finalize(1, two));
+        Vote first = probe.vote(0, Probe.finalize(1, blockA));
+        Vote second = probe.vote(0, Probe.finalize(1, blockB));
         probe.receive(0, first, second);
         assertAccused(0, "two-finalize-votes", first, second);
     }
 
     @Test
     void finalizeAndNullify() {
-        Vote first = probe.vote(0, Probe.finalize(1, one));
+        Vote first = probe.vote(0, Probe.finalize(1, blockA));
         Vote second = probe.vote(0, Subject.nullify(1));
         probe.receive(0, first, second);
         assertAccused(0, "finalize-and-nullify", first, second);
@@ -53,31 +54,31 @@ class BftEquivocationDetectorTest {
 
     @Test
     void notarizeAndNullifyIsLegal() {
-        probe.receive(0, probe.vote(0, Probe.notarize(1, one)), probe.vote(0, Subject.nullify(1)));
+        probe.receive(0, probe.vote(0, Probe.notarize(1, blockA)), probe.vote(0, Subject.nullify(1)));
         assertThat(probe.effects(Effect.ReportEquivocation.class)).isEmpty();
     }
 
     @Test
     void forgeriesAccuseNobody() {
-        Vote real = probe.vote(0, Probe.notarize(1, one));
+        Vote real = probe.vote(0, Probe.notarize(1, blockA));
         probe.receive(0, real);
-        probe.receive(0, new Vote(Probe.notarize(1, two), 0, real.signature()));
+        probe.receive(0, new Vote(Probe.notarize(1, blockB), 0, real.signature()));
         assertThat(probe.effects(Effect.ReportEquivocation.class)).isEmpty();
     }
 
     @Test
     void oneContradictionOfAValidatorInAViewIsEnough() {
-        probe.receive(0, probe.vote(0, Probe.notarize(1, one)), probe.vote(0, Probe.notarize(1, two)));
-        probe.receive(0, probe.vote(0, Probe.finalize(1, one)), probe.vote(0, Subject.nullify(1)));
+        probe.receive(0, probe.vote(0, Probe.notarize(1, blockA)), probe.vote(0, Probe.notarize(1, blockB)));
+        probe.receive(0, probe.vote(0, Probe.finalize(1, blockA)), probe.vote(0, Subject.nullify(1)));
         assertThat(probe.effects(Effect.ReportEquivocation.class)).hasSize(1);
     }
 
     @Test
     void twoCertificatesThatContradictEachOtherNameThoseWhoSignedBoth() {
-        probe.receive(1, probe.certificate(Probe.notarize(1, one), 0, 1, 2));
-        probe.receive(1, probe.certificate(Probe.notarize(1, one), 0, 1, 2));
+        probe.receive(1, probe.certificate(Probe.notarize(1, blockA), 0, 1, 2));
+        probe.receive(1, probe.certificate(Probe.notarize(1, blockA), 0, 1, 2));
         assertThat(probe.effects(Effect.ReportEquivocation.class)).isEmpty();
-        probe.receive(2, probe.certificate(Probe.notarize(1, two), 0, 1, 2));
+        probe.receive(2, probe.certificate(Probe.notarize(1, blockB), 0, 1, 2));
         assertThat(probe.effects(Effect.ReportEquivocation.class))
                 .extracting(Effect.ReportEquivocation::validator)
                 .containsExactlyInAnyOrder(0, 1, 2);
@@ -89,7 +90,7 @@ class BftEquivocationDetectorTest {
         ProposedBlock block = probe.notarized(2, 0, genesis, 7);
         probe.finalizedBy(2, block, 0, 1);
         assertThat(probe.effects(Effect.ReportEquivocation.class)).isEmpty();
-        probe.receive(1, probe.certificate(Probe.finalize(1, one), 0, 1, 2));
+        probe.receive(1, probe.certificate(Probe.finalize(1, blockA), 0, 1, 2));
         assertThat(probe.effects(Effect.ReportEquivocation.class))
                 .hasSize(3)
                 .allSatisfy(accuse -> assertThat(accuse.kind()).isEqualTo("finalize-and-nullify"));

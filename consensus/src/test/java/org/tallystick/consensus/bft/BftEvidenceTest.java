@@ -13,8 +13,8 @@ import org.tallystick.testkit.MockVerifier;
 /** Rule: Faults that can be proven, for those who have no node. */
 class BftEvidenceTest {
     private final Probe probe = Probe.running(4, 3);
-    private final ProposedBlock one = probe.block(1, probe.ledger.head(), 5);
-    private final ProposedBlock two = probe.block(1, probe.ledger.head(), 6);
+    private final ProposedBlock blockA = probe.block(1, probe.ledger.head(), 5);
+    private final ProposedBlock blockB = probe.block(1, probe.ledger.head(), 6);
     private final BftEvidence judge = new BftEvidence();
 
     private Evidence evidence(int validator, String kind, Item first, Item second) {
@@ -32,12 +32,13 @@ class BftEvidenceTest {
 
     @Test
     void eachContradictionIsProvenFromItsTwoMessages() {
-        assertThat(proves(evidence(1, BftEvidence.TWO_PROPOSALS, notarize(1, one), notarize(1, two))))
+        assertThat(proves(evidence(1, BftEvidence.TWO_PROPOSALS, notarize(1, blockA), notarize(1, blockB))))
                 .isTrue();
-        assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, one), notarize(0, two))))
+        assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, blockA), notarize(0, blockB))))
                 .isTrue();
-        Vote final1 = probe.vote(0, Probe.finalize(1, one));
-        assertThat(proves(evidence(0, BftEvidence.TWO_FINALIZE_VOTES, final1, probe.vote(0, Probe.finalize(1, two)))))
+        Vote final1 = probe.vote(0, Probe.finalize(1, blockA));
+        assertThat(proves(
+                        evidence(0, BftEvidence.TWO_FINALIZE_VOTES, final1, probe.vote(0, Probe.finalize(1, blockB)))))
                 .isTrue();
         assertThat(proves(evidence(0, BftEvidence.FINALIZE_AND_NULLIFY, final1, probe.vote(0, Subject.nullify(1)))))
                 .isTrue();
@@ -45,23 +46,23 @@ class BftEvidenceTest {
 
     @Test
     void whatIsLegalOrAnothersProvesNothing() {
-        Vote vote = notarize(0, one);
+        Vote vote = notarize(0, blockA);
         assertThat(proves(evidence(0, BftEvidence.FINALIZE_AND_NULLIFY, vote, probe.vote(0, Subject.nullify(1)))))
                 .as("notarize and nullify")
                 .isFalse();
-        assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, vote, notarize(2, two))))
+        assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, vote, notarize(2, blockB))))
                 .as("two validators")
                 .isFalse();
-        assertThat(proves(evidence(2, BftEvidence.TWO_NOTARIZE_VOTES, vote, notarize(0, two))))
+        assertThat(proves(evidence(2, BftEvidence.TWO_NOTARIZE_VOTES, vote, notarize(0, blockB))))
                 .as("blames another")
                 .isFalse();
-        assertThat(proves(evidence(0, BftEvidence.TWO_FINALIZE_VOTES, vote, notarize(0, two))))
+        assertThat(proves(evidence(0, BftEvidence.TWO_FINALIZE_VOTES, vote, notarize(0, blockB))))
                 .as("another kind")
                 .isFalse();
-        assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, vote, probe.vote(0, Probe.notarize(2, two)))))
+        assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, vote, probe.vote(0, Probe.notarize(2, blockB)))))
                 .as("two views")
                 .isFalse();
-        Vote forged = new Vote(Probe.notarize(1, two), 0, notarize(1, two).signature());
+        Vote forged = new Vote(Probe.notarize(1, blockB), 0, notarize(1, blockB).signature());
         assertThat(proves(evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, vote, forged)))
                 .as("a signature of another's")
                 .isFalse();
@@ -69,8 +70,8 @@ class BftEvidenceTest {
 
     @Test
     void theExportedFormHasOneEncodingWhoeverFoundIt() throws MalformedException {
-        Evidence found = evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, one), notarize(0, two));
-        Evidence elsewhere = evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, two), notarize(0, one));
+        Evidence found = evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, blockA), notarize(0, blockB));
+        Evidence elsewhere = evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, blockB), notarize(0, blockA));
         assertThat(EvidenceCodec.id(found)).isEqualTo(EvidenceCodec.id(elsewhere));
         assertThat(EvidenceCodec.decode(EvidenceCodec.encode(found))).isEqualTo(found);
     }

@@ -78,14 +78,14 @@ final class BftWitness implements SimWitness {
     }
 
     /** The judge sees the two messages and the validators, and nothing else. */
-    private boolean proves(String kind, Vote one, Vote other) {
+    private boolean proves(String kind, Vote vote, Vote other) {
         Evidence evidence = Evidence.of(
                 chainId,
                 BftEngine.NAME,
                 validators.epoch(),
-                validators.get(one.validator()).key(),
+                validators.get(vote.validator()).key(),
                 kind,
-                codec.encode(one),
+                codec.encode(vote),
                 codec.encode(other));
         return new BftEvidence().proves(evidence, validators, signatures);
     }

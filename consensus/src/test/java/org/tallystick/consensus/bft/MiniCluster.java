@@ -168,8 +168,8 @@ final class MiniCluster {
         nodes.get(index).crash();
     }
 
-    boolean isLinked(int one, int other) {
-        return !cut[one][other];
+    boolean isLinked(int node, int other) {
+        return !cut[node][other];
     }
 
     /** Splits the cluster: links between the sides are cut. */
@@ -186,13 +186,13 @@ final class MiniCluster {
         }
     }
 
-    private void link(int one, int other) {
+    private void link(int node, int other) {
         schedule(1_000, () -> {
-            if (isHonest(one)) {
-                node(one).connected(other);
+            if (isHonest(node)) {
+                node(node).connected(other);
             }
             if (isHonest(other)) {
-                node(other).connected(one);
+                node(other).connected(node);
             }
         });
     }

@@ -49,9 +49,10 @@ final class MiniLedger {
         this.chainId = chainId;
         this.engineFields = Committee.engineFields(epoch);
         this.proposer = proposer;
-        Validator one = new Validator(
+        Validator onlyValidator = new Validator(
                 "v", proposer, new NodeId(MockSigner.numbered(9_999).publicKey()));
-        epochInfo = new EpochInfo(new LedgerConfig(new ValidatorSet(epoch, List.of(one)), Parameters.DEFAULT), 0);
+        epochInfo =
+                new EpochInfo(new LedgerConfig(new ValidatorSet(epoch, List.of(onlyValidator)), Parameters.DEFAULT), 0);
         ProposedBlock genesis = block(
                 0, Hash.ZERO, 1_000, List.of(), Hash.ZERO, new PublicKey(proposer.scheme(), Bytes.wrap(new byte[32])));
         chain.put(0L, new Final(genesis, Bytes.EMPTY));

@@ -60,37 +60,38 @@ class PoaProtocolTest {
     @Test
     void aBlockIsFinalOnceMoreThanHalfHaveSealedItOrBuiltOnIt() {
         ForkProbe probe = probe(FOUR, -1);
-        SealedBlock one = block(ForkProbe.genesis(), 1, 1);
-        SealedBlock two = block(one.header(), 2, 0);
-        SealedBlock three = block(two.header(), 3, 0);
-        probe.deliver(1, one);
-        probe.deliver(2, two);
+        SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
+        SealedBlock block2 = block(block1.header(), 2, 0);
+        SealedBlock block3 = block(block2.header(), 3, 0);
+        probe.deliver(1, block1);
+        probe.deliver(2, block2);
         assertThat(probe.emitted(Effect.Finalize.class)).isEmpty();
-        probe.deliver(3, three);
+        probe.deliver(3, block3);
         assertThat(probe.emitted(Effect.Finalize.class)).hasSize(1);
         Effect.Finalize done = probe.emitted(Effect.Finalize.class).get(0);
-        assertThat(done.block()).isEqualTo(one.hash());
-        assertThat(isFinal(one, done.certificate())).isTrue();
-        assertThat(isFinal(two, done.certificate())).isFalse();
+        assertThat(done.block()).isEqualTo(block1.hash());
+        assertThat(isFinal(block1, done.certificate())).isTrue();
+        assertThat(isFinal(block2, done.certificate())).isFalse();
         assertThat(isFinal(block(ForkProbe.genesis(), 2, 1), done.certificate()))
                 .isFalse();
         byte[] bytes = done.certificate().toArray();
         for (int i = 0; i < bytes.length; i += 7) {
             byte[] spoilt = bytes.clone();
             spoilt[i] ^= 1;
-            assertThat(isFinal(one, Bytes.wrap(spoilt))).as("byte %d", i).isFalse();
-            assertThat(isFinal(one, Bytes.wrap(Arrays.copyOf(bytes, i)))).isFalse();
+            assertThat(isFinal(block1, Bytes.wrap(spoilt))).as("byte %d", i).isFalse();
+            assertThat(isFinal(block1, Bytes.wrap(Arrays.copyOf(bytes, i)))).isFalse();
         }
     }
 
     @Test
     void whoSealedOneOfTheLastBlocksMayNotSealAndIsProvenToHave() {
         ForkProbe probe = probe(FOUR, 0);
-        SealedBlock one = block(ForkProbe.genesis(), 1, 1);
-        SealedBlock two = block(one.header(), 2, 1);
-        SealedBlock again = block(two.header(), 1, 1);
-        assertThat(rules.violation(two.header(), again.header(), again.hash())).isPresent();
-        probe.deliver(1, one, two, again);
+        SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
+        SealedBlock block2 = block(block1.header(), 2, 1);
+        SealedBlock again = block(block2.header(), 1, 1);
+        assertThat(rules.violation(block2.header(), again.header(), again.hash()))
+                .isPresent();
+        probe.deliver(1, block1, block2, again);
         assertThat(probe.status().view()).isEqualTo(2);
         assertThat(probe.emitted(Effect.ReportEquivocation.class))
                 .extracting(Effect.ReportEquivocation::validator, Effect.ReportEquivocation::kind)
@@ -100,11 +101,11 @@ class PoaProtocolTest {
     @Test
     void twoSealsAtOneHeightAreAProofOnceHoweverOftenTheyCome() {
         ForkProbe probe = probe(FOUR, 0);
-        SealedBlock one = block(ForkProbe.genesis(), 1, 1);
+        SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
         SealedBlock other = block(ForkProbe.genesis(), 1, 2);
-        probe.deliver(2, one);
+        probe.deliver(2, block1);
         probe.deliver(3, other);
-        probe.deliver(1, one, other);
+        probe.deliver(1, block1, other);
         assertThat(probe.emitted(Effect.ReportEquivocation.class))
                 .extracting(Effect.ReportEquivocation::validator, Effect.ReportEquivocation::kind)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(1, "two-seals"));
@@ -257,27 +258,27 @@ class PoaProtocolTest {
     @Test
     void aWrongBodyThatWasPassedOnDoesNotCountAgainstWhoPassedItOn() {
         ForkProbe probe = probe(FOUR, 0);
-        SealedBlock one = block(ForkProbe.genesis(), 1, 1);
+        SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
         probe.checks = check -> new CheckResult.Invalid("another body");
-        probe.relay(2, one);
+        probe.relay(2, block1);
         assertThat(probe.emitted(Effect.Check.class)).hasSize(1);
-        probe.relay(3, one);
+        probe.relay(3, block1);
         assertThat(probe.emitted(Effect.Check.class))
                 .as("what is passed on is tried once")
                 .hasSize(1);
         probe.checks = check -> new CheckResult.Valid(ForkProbe.EPOCH_INFO);
-        probe.deliver(2, one);
+        probe.deliver(2, block1);
         assertThat(probe.status().view()).isEqualTo(1);
     }
 
     @Test
     void theParentOfABlockThatWasPassedOnIsAskedOfNobody() {
         ForkProbe probe = probe(FOUR, 0);
-        SealedBlock one = block(ForkProbe.genesis(), 1, 1);
-        SealedBlock two = block(one.header(), 2, 1);
-        probe.relay(3, two);
+        SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
+        SealedBlock block2 = block(block1.header(), 2, 1);
+        probe.relay(3, block2);
         assertThat(probe.timers).doesNotContainKey(2);
-        probe.relay(3, one);
+        probe.relay(3, block1);
         assertThat(probe.status().view()).isEqualTo(2);
     }
 
@@ -297,17 +298,17 @@ class PoaProtocolTest {
     @Test
     void missingParentsAreAskedForABoundedNumberOfTimes() {
         ForkProbe probe = probe(FOUR, 0);
-        SealedBlock one = block(ForkProbe.genesis(), 1, 1);
-        SealedBlock two = block(one.header(), 2, 1);
-        SealedBlock three = block(two.header(), 3, 1);
-        probe.deliver(3, three);
+        SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
+        SealedBlock block2 = block(block1.header(), 2, 1);
+        SealedBlock block3 = block(block2.header(), 3, 1);
+        probe.deliver(3, block3);
         for (int i = 0; i < 40 && probe.timers.containsKey(3 - 1); i++) {
             probe.fireFetch();
         }
         assertThat(probe.requests()).isBetween(1L, 10L);
-        probe.deliver(2, two);
+        probe.deliver(2, block2);
         probe.fireFetch();
-        probe.deliver(1, one);
+        probe.deliver(1, block1);
         assertThat(probe.emitted(Effect.Finalize.class)).hasSize(1);
     }
 

@@ -71,9 +71,9 @@ class PersonalDataIT extends Holders {
                 .isFalse();
         cluster.stopAll();
         try (Stream<Path> all = Files.walk(directory)) {
-            for (Path one : all.filter(Files::isRegularFile).toList()) {
-                assertThat(Files.readString(one, StandardCharsets.ISO_8859_1).contains(CHILD))
-                        .as("%s", one)
+            for (Path onDisk : all.filter(Files::isRegularFile).toList()) {
+                assertThat(Files.readString(onDisk, StandardCharsets.ISO_8859_1).contains(CHILD))
+                        .as("%s", onDisk)
                         .isFalse();
             }
         }
@@ -88,8 +88,8 @@ class PersonalDataIT extends Holders {
                 node(TOWN).attachments().about(id(PARENT), Optional.empty()).get(0);
         assertThat(mine.readings())
                 .singleElement()
-                .matches(
-                        one -> one.reader().equals(id(OFFICER)) && one.purpose().equals("assessment"));
+                .matches(reading -> reading.reader().equals(id(OFFICER))
+                        && reading.purpose().equals("assessment"));
         assertThat(mine.unanswered()).extracting(Custodian::organisation).containsExactly("archive");
         later(Duration.ofDays(2), TOWN, NEIGHBOUR);
         long day = AttachmentsContract.dayOf(mine.readings().get(0).at());

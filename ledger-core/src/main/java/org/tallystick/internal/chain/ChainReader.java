@@ -51,9 +51,12 @@ public record ChainReader(StoreReader store) {
             if (block.isEmpty() || (!found.isEmpty() && bytes + block.get().size() > maxBytes)) {
                 break;
             }
-            StoredBlock one = block.get();
-            found.add(one.size() <= limit ? one : new StoredBlock(one.header(), one.body(), one.certificate()));
-            bytes += one.size();
+            StoredBlock stored = block.get();
+            found.add(
+                    stored.size() <= limit
+                            ? stored
+                            : new StoredBlock(stored.header(), stored.body(), stored.certificate()));
+            bytes += stored.size();
         }
         return found;
     }

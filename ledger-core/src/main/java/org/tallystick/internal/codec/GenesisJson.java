@@ -118,9 +118,9 @@ public final class GenesisJson {
         Map<String, JsonNode> in = object.object(GOVERNANCE);
         List<Governor> governors = new ArrayList<>();
         for (JsonNode item : in.get("governors").list(Governance.MAX_GOVERNORS)) {
-            Map<String, JsonNode> one = item.object(GOVERNOR);
+            Map<String, JsonNode> fields = item.object(GOVERNOR);
             governors.add(item.make(() ->
-                    new Governor(one.get("name").text(), account(one.get("account")), key(one.get("recovery_key")))));
+                    new Governor(fields.get("name").text(), account(fields.get("account")), key(fields.get("recovery_key")))));
         }
         governors.sort((a, b) -> a.account().compareTo(b.account()));
         return object.make(() -> new Governance(
@@ -252,9 +252,9 @@ public final class GenesisJson {
         }
     }
 
-    private static Set<String> with(Set<String> names, String one) {
+    private static Set<String> with(Set<String> names, String added) {
         Set<String> more = new LinkedHashSet<>(names);
-        more.add(one);
+        more.add(added);
         return more;
     }
 

@@ -68,11 +68,11 @@ final class GenesisPrinter {
     }
 
     private static Object contract(ContractRef contract) {
-        Map<String, Object> one = object("id", contract.id(), "version", contract.version());
+        Map<String, Object> entry = object("id", contract.id(), "version", contract.version());
         if (contract.schema().size() > 0) {
-            one.put("schema", GenesisJson.schema(contract));
+            entry.put("schema", GenesisJson.schema(contract));
         }
-        return one;
+        return entry;
     }
 
     private static Object parameters(Parameters parameters) {

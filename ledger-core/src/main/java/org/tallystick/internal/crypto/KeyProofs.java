@@ -69,9 +69,9 @@ public final class KeyProofs {
     }
 
     /** How many bits two hashed keys have in common from the first on. */
-    private static int commonBits(Hash one, Hash other) {
+    private static int commonBits(Hash first, Hash second) {
         int bits = 0;
-        while (bits < KeyProof.MAX_SIBLINGS && one.bit(bits) == other.bit(bits)) {
+        while (bits < KeyProof.MAX_SIBLINGS && first.bit(bits) == second.bit(bits)) {
             bits++;
         }
         return bits;

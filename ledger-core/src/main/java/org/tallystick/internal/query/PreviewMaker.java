@@ -126,27 +126,27 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
         Object old = before.orElse(null);
         Object now = after.orElse(null);
         int found = changes.size();
-        if (old instanceof RecordValue one
-                && now instanceof RecordValue other
-                && one.type().equals(other.type())) {
-            for (int i = 0; i < one.values().size(); i++) {
+        if (old instanceof RecordValue earlier
+                && now instanceof RecordValue later
+                && earlier.type().equals(later.type())) {
+            for (int i = 0; i < earlier.values().size(); i++) {
                 compare(
-                        path + "." + one.type().fields().get(i).name(),
-                        Optional.of(one.values().get(i)),
-                        Optional.of(other.values().get(i)),
+                        path + "." + earlier.type().fields().get(i).name(),
+                        Optional.of(earlier.values().get(i)),
+                        Optional.of(later.values().get(i)),
                         changes);
             }
-        } else if (old instanceof Optional<?> one
-                && now instanceof Optional<?> other
-                && one.isPresent()
-                && other.isPresent()) {
-            compare(path, one, other, changes);
-        } else if (old instanceof List<?> one && now instanceof List<?> other) {
-            one.stream()
-                    .filter(item -> !other.contains(item))
+        } else if (old instanceof Optional<?> earlier
+                && now instanceof Optional<?> later
+                && earlier.isPresent()
+                && later.isPresent()) {
+            compare(path, earlier, later, changes);
+        } else if (old instanceof List<?> earlier && now instanceof List<?> later) {
+            earlier.stream()
+                    .filter(item -> !later.contains(item))
                     .forEach(item -> compare(path, Optional.of(item), Optional.empty(), changes));
-            other.stream()
-                    .filter(item -> !one.contains(item))
+            later.stream()
+                    .filter(item -> !earlier.contains(item))
                     .forEach(item -> compare(path, Optional.empty(), Optional.of(item), changes));
         }
         if (changes.size() == found && !Objects.equals(old, now)) {

@@ -93,13 +93,13 @@ public final class SnapshotServer {
         }
     }
 
-    private void keep(Kept one) {
-        kept.addFirst(one);
-        tidy(one.taken);
+    private void keep(Kept added) {
+        kept.addFirst(added);
+        tidy(added.taken);
         if (kept.size() > MAX_VIEWS) {
             Kept least = kept.getLast();
             for (Kept other : kept) {
-                least = other != one && other.used - least.used < 0 ? other : least;
+                least = other != added && other.used - least.used < 0 ? other : least;
             }
             kept.remove(least);
             least.view.close();
@@ -125,9 +125,9 @@ public final class SnapshotServer {
     /** Closes views that are unused, or in use for too long. */
     private void tidy(long now) {
         for (Iterator<Kept> all = kept.iterator(); all.hasNext(); ) {
-            Kept one = all.next();
-            if (now - one.used >= WANTED_NANOS || now - one.taken >= LONGEST_NANOS) {
-                one.view.close();
+            Kept candidate = all.next();
+            if (now - candidate.used >= WANTED_NANOS || now - candidate.taken >= LONGEST_NANOS) {
+                candidate.view.close();
                 all.remove();
             }
         }
@@ -146,13 +146,13 @@ public final class SnapshotServer {
         if (kept.isEmpty()) {
             return OfferMessage.none(id);
         }
-        Kept one = kept.getFirst();
-        one.used = now;
-        ProofRequest request = ProofRequest.block(one.view.head().height()).since(sinceEpoch);
-        ProofResult proof = ProofMaker.make(one.view, ContractSet.NONE, request);
-        Optional<Bytes> history = ProofMaker.historyBelow(one.view);
-        List<Bytes> headers = new ChainReader(one.view.snapshot())
-                .headersBelow(one.view.head().height(), Snapshot.HEADERS_BELOW);
+        Kept offered = kept.getFirst();
+        offered.used = now;
+        ProofRequest request = ProofRequest.block(offered.view.head().height()).since(sinceEpoch);
+        ProofResult proof = ProofMaker.make(offered.view, ContractSet.NONE, request);
+        Optional<Bytes> history = ProofMaker.historyBelow(offered.view);
+        List<Bytes> headers = new ChainReader(offered.view.snapshot())
+                .headersBelow(offered.view.head().height(), Snapshot.HEADERS_BELOW);
         return proof instanceof ProofResult.Made made && history.isPresent()
                 ? new OfferMessage(id, made.proof().toBytes(), history.get(), headers)
                 : OfferMessage.none(id);

@@ -54,9 +54,9 @@ final class BucketEntries {
     }
 
     /** How many bits the keys of two entries have in common from the first on. */
-    static int commonBits(byte[] entries, int one, int other) {
-        int at = one * SIZE;
-        int to = other * SIZE;
+    static int commonBits(byte[] entries, int first, int second) {
+        int at = first * SIZE;
+        int to = second * SIZE;
         int index = Arrays.mismatch(entries, at, at + Hash.SIZE, entries, to, to + Hash.SIZE);
         return 8 * index + Integer.numberOfLeadingZeros((entries[at + index] ^ entries[to + index]) & 0xFF) - 24;
     }

@@ -74,18 +74,18 @@ public final class StateRoot {
         return hash;
     }
 
-    private Hash hash(byte[] prefix, Hash one, Hash other) {
+    private Hash hash(byte[] prefix, Hash first, Hash second) {
         digest.update(prefix);
-        one.updateDigest(digest);
-        other.updateDigest(digest);
+        first.updateDigest(digest);
+        second.updateDigest(digest);
         return Hash.of(digest.digest());
     }
 
-    private static int commonBits(Hash one, Hash other) {
+    private static int commonBits(Hash first, Hash second) {
         int word = 0;
-        while (one.word(word) == other.word(word)) {
+        while (first.word(word) == second.word(word)) {
             word++;
         }
-        return Long.SIZE * word + Long.numberOfLeadingZeros(one.word(word) ^ other.word(word));
+        return Long.SIZE * word + Long.numberOfLeadingZeros(first.word(word) ^ second.word(word));
     }
 }

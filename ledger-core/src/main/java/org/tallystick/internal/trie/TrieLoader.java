@@ -56,11 +56,11 @@ final class TrieLoader {
         while (parts.peek().depth() > depth) {
             Part part = parts.pop();
             int above = part.depth() - 1;
-            boolean one = (part.first()[above >>> 3] >>> (7 - (above & 7)) & 1) == 1;
+            boolean isOnesHalf = (part.first()[above >>> 3] >>> (7 - (above & 7)) & 1) == 1;
             Part left = parts.peek();
-            boolean joined = one && left != null && left.depth() == part.depth();
-            Subtree zeros = one ? (joined ? parts.pop().subtree() : Subtree.NONE) : part.subtree();
-            Subtree ones = one ? part.subtree() : Subtree.NONE;
+            boolean joined = isOnesHalf && left != null && left.depth() == part.depth();
+            Subtree zeros = isOnesHalf ? (joined ? parts.pop().subtree() : Subtree.NONE) : part.subtree();
+            Subtree ones = isOnesHalf ? part.subtree() : Subtree.NONE;
             byte[] first = part.first().clone();
             first[above >>> 3] &= (byte) ~(0x80 >>> (above & 7));
             Hash hash = hasher.branch(zeros.hash(), ones.hash());
@@ -68,11 +68,11 @@ final class TrieLoader {
         }
     }
 
-    private static int commonBits(byte[] one, byte[] other) {
-        int index = Arrays.mismatch(one, other);
+    private static int commonBits(byte[] first, byte[] second) {
+        int index = Arrays.mismatch(first, second);
         return index < 0
                 ? 8 * Hash.SIZE
-                : 8 * index + Integer.numberOfLeadingZeros((one[index] ^ other[index]) & 0xFF) - 24;
+                : 8 * index + Integer.numberOfLeadingZeros((first[index] ^ second[index]) & 0xFF) - 24;
     }
 
     private static StorageException malformed(byte[] key) {

@@ -59,14 +59,14 @@ final class TrieStore {
             return 0;
         }
         store.scanAll(ColumnFamily.STATE, ranges, (index, key, row) -> {
-            Wanted one = missing.get(index);
-            if (one.filled == one.entries.length
+            Wanted part = missing.get(index);
+            if (part.filled == part.entries.length
                     || key.length != Hash.SIZE
-                    || !hasher.value(row, one.entries, one.filled + Hash.SIZE)) {
-                throw corrupt("has a value that cannot be read, or more than " + one.bucket.count, one);
+                    || !hasher.value(row, part.entries, part.filled + Hash.SIZE)) {
+                throw corrupt("has a value that cannot be read, or more than " + part.bucket.count, part);
             }
-            System.arraycopy(key, 0, one.entries, one.filled, Hash.SIZE);
-            one.filled += BucketEntries.SIZE;
+            System.arraycopy(key, 0, part.entries, part.filled, Hash.SIZE);
+            part.filled += BucketEntries.SIZE;
         });
         int leaves = 0;
         for (Wanted read : missing) {
@@ -82,10 +82,10 @@ final class TrieStore {
         return missing.size();
     }
 
-    private static StorageException corrupt(String what, Wanted one) {
+    private static StorageException corrupt(String what, Wanted part) {
         return new StorageException(
                 StorageException.Kind.CORRUPT,
-                "the state's part that begins at key " + Hash.of(one.range.from()) + " " + what);
+                "the state's part that begins at key " + Hash.of(part.range.from()) + " " + what);
     }
 
     static void putBucket(WriteBatch batch, TriePath path, TrieNode.Bucket bucket, Hash hash) {

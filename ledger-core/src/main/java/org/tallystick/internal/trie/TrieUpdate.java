@@ -126,9 +126,9 @@ final class TrieUpdate {
 
     /** The branch above two halves, or one bucket. The changed half is looked at first: the other is in no cache. */
     private Subtree join(Subtree zeros, Subtree ones, int changed) {
-        TrieNode one = (changed == 0 ? zeros : ones).node();
-        TrieNode other = (changed == 0 ? ones : zeros).node();
-        if (!isSmall(one) || !isSmall(other) || count(one) + count(other) > MERGE) {
+        TrieNode changedHalf = (changed == 0 ? zeros : ones).node();
+        TrieNode otherHalf = (changed == 0 ? ones : zeros).node();
+        if (!isSmall(changedHalf) || !isSmall(otherHalf) || count(changedHalf) + count(otherHalf) > MERGE) {
             return branch(zeros, ones);
         }
         byte[] both = BucketEntries.join(entries(zeros, 0), entries(ones, 1));

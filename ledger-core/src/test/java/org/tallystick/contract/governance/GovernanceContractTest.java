@@ -273,9 +273,9 @@ class GovernanceContractTest {
                 throw new IllegalArgumentException("at most 4 validators and 8 lanes");
             }
         }));
-        List<Governor> one = List.of(
+        List<Governor> onlyGovernor = List.of(
                 new Governor("g", governors.get(0), MockSigner.numbered(200).publicKey()));
-        strict.replaceState(GovernanceState.of(genesis.with(new Governance(one, 1, 1))));
+        strict.replaceState(GovernanceState.of(genesis.with(new Governance(onlyGovernor, 1, 1))));
         for (Change change : List.of(settings(9), new Change.AddValidator(validator(4)))) {
             assertRefused(
                     GovernanceContract.ImpossibleChange.class,

@@ -201,11 +201,11 @@ class StateHistoryTest {
         grow(30, new Random(5));
         List<byte[]> rows = new ArrayList<>();
         store.scan(ColumnFamily.OLD_STATE, new byte[0], null, (key, value) -> rows.add(key));
-        byte[] one = rows.get(7);
-        store.commit(new WriteBatch().delete(ColumnFamily.OLD_STATE, one));
+        byte[] rowKey = rows.get(7);
+        store.commit(new WriteBatch().delete(ColumnFamily.OLD_STATE, rowKey));
         assertThat(StoreVerifier.full(store, GENESIS).clean()).isFalse();
-        store.commit(
-                new WriteBatch().put(ColumnFamily.OLD_STATE, one, StateHistoryValues.value(Bytes.wrap(new byte[100]))));
+        store.commit(new WriteBatch()
+                .put(ColumnFamily.OLD_STATE, rowKey, StateHistoryValues.value(Bytes.wrap(new byte[100]))));
         assertThat(StoreVerifier.full(store, GENESIS).clean()).isFalse();
     }
 
@@ -214,12 +214,12 @@ class StateHistoryTest {
         Random random = new Random(7);
         open(Retention.ARCHIVE);
         grow(30, random);
-        byte[][] one = new byte[1][];
+        byte[][] lastKey = new byte[1][];
         store.scan(ColumnFamily.OLD_STATE, new byte[0], null, (key, value) -> {
-            one[0] = key;
+            lastKey[0] = key;
             return false;
         });
-        store.commit(new WriteBatch().delete(ColumnFamily.OLD_STATE, one[0]));
+        store.commit(new WriteBatch().delete(ColumnFamily.OLD_STATE, lastKey[0]));
         open(Retention.ALL_BLOCKS);
         grow(60, random);
         assertKeptFrom(chain.head().height(), 0, random);

@@ -154,11 +154,11 @@ class SignatureBatcherTest {
     void nothingIsLeftWaitingByAThreadThatLeaves() throws Exception {
         ExecutorService thread = Executors.newSingleThreadExecutor();
         try {
-            SignatureBatcher one = new SignatureBatcher(thread, 1, checks);
+            SignatureBatcher withOneWorker = new SignatureBatcher(thread, 1, checks);
             Lingering entry = new Lingering();
             int rounds = RunLength.of(20_000, 1_000_000);
             for (int i = 1; i <= rounds; i++) {
-                one.addOwn("payer", entry);
+                withOneWorker.addOwn("payer", entry);
                 long spins = 0;
                 while (entry.closed < i) {
                     Thread.onSpinWait();

@@ -415,10 +415,10 @@ class ChainSynchronizerTest {
         for (int i = 0; i < 40; i++) {
             run(Duration.ofSeconds(1));
             for (; seen < asked.size(); seen++) {
-                Asked one = asked.get(seen);
-                long to = one.request().from() + one.request().maxBlocks() - 1;
-                if (one.request().from() > 1) {
-                    answer(one, chainOf(one.request().from(), to));
+                Asked question = asked.get(seen);
+                long to = question.request().from() + question.request().maxBlocks() - 1;
+                if (question.request().from() > 1) {
+                    answer(question, chainOf(question.request().from(), to));
                 }
             }
         }
@@ -433,8 +433,10 @@ class ChainSynchronizerTest {
         connect(SECOND, 1_024);
         for (int i = 0; i < 4; i++) {
             run(Duration.ofSeconds(1));
-            Asked one = asked.get(i);
-            answer(one, chainOf(one.request().from(), one.request().from() + 255));
+            Asked question = asked.get(i);
+            answer(
+                    question,
+                    chainOf(question.request().from(), question.request().from() + 255));
         }
         run(Duration.ofSeconds(1));
     }

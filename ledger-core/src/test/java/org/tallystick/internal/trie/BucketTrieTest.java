@@ -245,12 +245,12 @@ class BucketTrieTest {
         StateTree stored = BucketTrie.open(store, 1 << 20);
         for (int step = 0; step < 50; step++) {
             List<StateTree.Change> changes = changes(random, content, 40);
-            StateTree one = stored.with(changes);
+            StateTree parentTree = stored.with(changes);
             StateTree twin = stored.with(changes);
             TreeMap<Hash, Hash> before = new TreeMap<>(content);
             StateTree child = twin.with(changes(random, content, 40));
-            store(one, stored, before);
-            store(child, one, content);
+            store(parentTree, stored, before);
+            store(child, parentTree, content);
             stored = child;
             assertThat(BucketTrie.open(store, 0).root()).isEqualTo(child.root());
         }

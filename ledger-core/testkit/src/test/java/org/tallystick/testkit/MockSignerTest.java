@@ -12,15 +12,15 @@ class MockSignerTest {
 
     @Test
     void tellsSignersAndMessagesApart() {
-        MockSigner one = MockSigner.numbered(1);
-        MockSigner two = MockSigner.numbered(2);
-        Bytes signature = one.sign(message);
-        assertThat(signature.size()).isEqualTo(one.publicKey().scheme().signatureSize());
-        assertThat(verifier.verify(one.publicKey(), message, signature)).isTrue();
-        assertThat(MockSigner.of(one.publicKey()).sign(message)).isEqualTo(signature);
-        assertThat(verifier.verify(two.publicKey(), message, signature)).isFalse();
-        assertThat(verifier.verify(one.publicKey(), new byte[] {1, 2}, signature))
+        MockSigner signer1 = MockSigner.numbered(1);
+        MockSigner signer2 = MockSigner.numbered(2);
+        Bytes signature = signer1.sign(message);
+        assertThat(signature.size()).isEqualTo(signer1.publicKey().scheme().signatureSize());
+        assertThat(verifier.verify(signer1.publicKey(), message, signature)).isTrue();
+        assertThat(MockSigner.of(signer1.publicKey()).sign(message)).isEqualTo(signature);
+        assertThat(verifier.verify(signer2.publicKey(), message, signature)).isFalse();
+        assertThat(verifier.verify(signer1.publicKey(), new byte[] {1, 2}, signature))
                 .isFalse();
-        assertThat(verifier.verify(one.publicKey(), message, Bytes.EMPTY)).isFalse();
+        assertThat(verifier.verify(signer1.publicKey(), message, Bytes.EMPTY)).isFalse();
     }
 }

@@ -189,10 +189,10 @@ class RocksDbDirectoryTest {
 
     @Test
     void several_ledgers_are_open_in_one_process() {
-        try (LedgerStore one = RocksDbStorage.at(directory.resolve("1")).open(CHAIN, 1);
-                LedgerStore two = RocksDbStorage.at(directory.resolve("2")).open(Hash.ZERO, 1)) {
-            one.commit(new WriteBatch().put(ColumnFamily.STATE, KEY, KEY));
-            assertThat(two.get(ColumnFamily.STATE, KEY)).isNull();
+        try (LedgerStore store1 = RocksDbStorage.at(directory.resolve("1")).open(CHAIN, 1);
+                LedgerStore store2 = RocksDbStorage.at(directory.resolve("2")).open(Hash.ZERO, 1)) {
+            store1.commit(new WriteBatch().put(ColumnFamily.STATE, KEY, KEY));
+            assertThat(store2.get(ColumnFamily.STATE, KEY)).isNull();
         }
     }
 

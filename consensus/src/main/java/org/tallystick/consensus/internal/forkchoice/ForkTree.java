@@ -222,14 +222,14 @@ public final class ForkTree {
         }
     }
 
-    private boolean isHeavier(TreeBlock one, TreeBlock other) {
+    private boolean isHeavier(TreeBlock candidate, TreeBlock other) {
         BigInteger total = other == null ? rootTotal : other.total();
-        int order = one.total().compareTo(total);
+        int order = candidate.total().compareTo(total);
         return order > 0
                 || (order == 0
                         && other != null
                         && rules.lowestHashWins()
-                        && one.sealed().hash().compareTo(other.sealed().hash()) < 0);
+                        && candidate.sealed().hash().compareTo(other.sealed().hash()) < 0);
     }
 
     private void consider(TreeBlock valid) {

@@ -40,7 +40,7 @@ final class BatchEquation {
     private final Curve curve = new Curve();
     private final Point point = new Point();
     private final Addend doubled = new Addend();
-    private final Addend one = new Addend();
+    private final Addend multipleScratch = new Addend();
     private final SumOfProducts sum = new SumOfProducts(curve, MAX_SIZE * (KEY_DIGITS + R_DIGITS) + BASE_DIGITS);
     private final long[] scalar = new long[Scalars.WORDS];
 
@@ -123,7 +123,7 @@ final class BatchEquation {
         if (multiplesOfR[i] == null) {
             multiplesOfR[i] = Multiples.room(TABLE);
         }
-        multiplesOfR[i].fill(curve, point, doubled, one);
+        multiplesOfR[i].fill(curve, point, doubled, multipleScratch);
         z[i][0] = Scalars.word(chance, i * RANDOM_BYTES);
         z[i][1] = Scalars.word(chance, i * RANDOM_BYTES + 8);
         if ((z[i][0] | z[i][1]) == 0) {
@@ -152,7 +152,7 @@ final class BatchEquation {
             if (fresh[key] == null) {
                 fresh[key] = Multiples.room(TABLE);
             }
-            fresh[key].fill(curve, point, doubled, one);
+            fresh[key].fill(curve, point, doubled, multipleScratch);
         }
         return key;
     }

@@ -52,18 +52,18 @@ final class Multiples {
     }
 
     /** Fills the table with the multiples of a point, whose t must be good and which is overwritten. */
-    void fill(Curve curve, Point point, Addend doubled, Addend one) {
-        curve.prepare(one, point);
-        put(0, one);
+    void fill(Curve curve, Point point, Addend doubled, Addend multipleScratch) {
+        curve.prepare(multipleScratch, point);
+        put(0, multipleScratch);
         curve.twice(point, true);
         curve.prepare(doubled, point);
-        curve.add(point, one, false, true);
-        curve.prepare(one, point);
-        put(1, one);
+        curve.add(point, multipleScratch, false, true);
+        curve.prepare(multipleScratch, point);
+        put(1, multipleScratch);
         for (int i = 2; i < size(); i++) {
             curve.add(point, doubled, false, true);
-            curve.prepare(one, point);
-            put(i, one);
+            curve.prepare(multipleScratch, point);
+            put(i, multipleScratch);
         }
     }
 
@@ -80,7 +80,7 @@ final class Multiples {
         private final Curve curve;
         private final Multiples fresh;
         private final Addend doubled = new Addend();
-        private final Addend one = new Addend();
+        private final Addend multipleScratch = new Addend();
         private final Point multiple = new Point();
         private final long[] products; // at each index, of the denominators before it
         private final FieldElement product = new FieldElement();
@@ -113,7 +113,7 @@ final class Multiples {
                     }
                 }
                 multiple.set(point);
-                fresh.fill(curve, multiple, doubled, one);
+                fresh.fill(curve, multiple, doubled, multipleScratch);
                 tables[part] = new Multiples(affineLimbs(), true);
             }
             return tables;

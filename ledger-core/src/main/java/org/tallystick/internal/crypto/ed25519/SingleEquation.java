@@ -16,7 +16,7 @@ final class SingleEquation {
     private final Curve curve = new Curve();
     private final Point point = new Point();
     private final Addend doubled = new Addend();
-    private final Addend one = new Addend();
+    private final Addend multipleScratch = new Addend();
     private final Multiples.Maker kept = new Multiples.Maker(curve, TABLE);
     private final Multiples multiplesOfKey = Multiples.room(TABLE);
     private final Multiples multiplesOfR = Multiples.room(TABLE);
@@ -27,11 +27,11 @@ final class SingleEquation {
         if (!curve.decode(point, claim.key(), 0)) {
             return false;
         }
-        multiplesOfKey.fill(curve, point, doubled, one);
+        multiplesOfKey.fill(curve, point, doubled, multipleScratch);
         if (!curve.decode(point, claim.signature(), 0)) {
             return false;
         }
-        multiplesOfR.fill(curve, point, doubled, one);
+        multiplesOfR.fill(curve, point, doubled, multipleScratch);
         challenge.compute(k, scalars, claim);
         // 8 (S B - R - k A) is in the group of order L, so it is neutral exactly if v times it is, v not being 0 mod L.
         boolean negative = halfScalars.find(k, u, v);

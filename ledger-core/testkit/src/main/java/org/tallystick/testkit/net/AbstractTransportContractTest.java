@@ -119,9 +119,11 @@ public abstract class AbstractTransportContractTest {
     }
 
     /** Waits until two nodes know each other. */
-    protected final void awaitConnected(TestNode one, TestNode other) {
-        if (!one.equals(other)) {
-            await(one.id().shortHex() + " knows " + other.id().shortHex(), () -> one.knows(other) && other.knows(one));
+    protected final void awaitConnected(TestNode node, TestNode other) {
+        if (!node.equals(other)) {
+            await(
+                    node.id().shortHex() + " knows " + other.id().shortHex(),
+                    () -> node.knows(other) && other.knows(node));
         }
     }
 
@@ -135,25 +137,25 @@ public abstract class AbstractTransportContractTest {
 
     @Test
     void twoNodesLearnEachOthersProvenIds() {
-        TestNode one = start(1);
-        TestNode two = start(2, one);
-        awaitConnected(one, two);
-        assertThat(one.listener().connected()).containsExactly(two.id());
-        assertThat(two.listener().connected()).containsExactly(one.id());
-        assertThat(one.peer(two).orElseThrow().inbound()).isTrue();
-        assertThat(two.peer(one).orElseThrow().inbound()).isFalse();
+        TestNode node1 = start(1);
+        TestNode node2 = start(2, node1);
+        awaitConnected(node1, node2);
+        assertThat(node1.listener().connected()).containsExactly(node2.id());
+        assertThat(node2.listener().connected()).containsExactly(node1.id());
+        assertThat(node1.peer(node2).orElseThrow().inbound()).isTrue();
+        assertThat(node2.peer(node1).orElseThrow().inbound()).isFalse();
     }
 
     @Test
     void messagesOfEachKindArriveInOrderFromTheNodeThatSentThem() {
-        List<TestNode> two = mesh(2);
+        List<TestNode> node2 = mesh(2);
         for (int i = 0; i < 100; i++) {
             for (MessageKind kind : MessageKind.values()) {
-                assertThat(two.get(0).network().send(two.get(1).id(), kind, new byte[] {(byte) i}))
+                assertThat(node2.get(0).network().send(node2.get(1).id(), kind, new byte[] {(byte) i}))
                         .isTrue();
             }
         }
-        RecordingListener listener = two.get(1).listener();
+        RecordingListener listener = node2.get(1).listener();
         await("all messages", () -> listener.messages().size() == 100 * MessageKind.values().length);
         for (MessageKind kind : MessageKind.values()) {
             assertThat(listener.messages().stream()
@@ -162,39 +164,40 @@ public abstract class AbstractTransportContractTest {
                     .containsExactlyElementsOf(IntStream.range(0, 100).boxed().toList());
         }
         assertThat(listener.messages())
-                .allSatisfy(m -> assertThat(m.from()).isEqualTo(two.get(0).id()));
+                .allSatisfy(m -> assertThat(m.from()).isEqualTo(node2.get(0).id()));
     }
 
     @Test
     void anEmptyMessageAndOneOfTheLargestSizeArriveWhole() {
-        List<TestNode> two = mesh(2);
+        List<TestNode> node2 = mesh(2);
         for (MessageKind kind : List.of(MessageKind.STATUS, MessageKind.CONSENSUS)) {
             byte[] large = new byte[kind.maxBytes()];
             for (int i = 0; i < large.length; i++) {
                 large[i] = (byte) ((i * 31) >> 7);
             }
-            two.get(0).network().send(two.get(1).id(), kind, new byte[0]);
-            two.get(0).network().send(two.get(1).id(), kind, large);
-            await("both of " + kind, () -> received(two.get(1), kind).size() == 2);
-            assertThat(received(two.get(1), kind).get(0)).isEmpty();
-            assertThat(Arrays.equals(received(two.get(1), kind).get(1), large)).isTrue();
+            node2.get(0).network().send(node2.get(1).id(), kind, new byte[0]);
+            node2.get(0).network().send(node2.get(1).id(), kind, large);
+            await("both of " + kind, () -> received(node2.get(1), kind).size() == 2);
+            assertThat(received(node2.get(1), kind).get(0)).isEmpty();
+            assertThat(Arrays.equals(received(node2.get(1), kind).get(1), large))
+                    .isTrue();
         }
     }
 
     @Test
     void aPayloadAboveItsCapIsRefusedAtTheSender() {
-        TestNode one = start(1);
+        TestNode node1 = start(1);
         for (MessageKind kind : MessageKind.values()) {
-            assertThatThrownBy(() -> one.network().send(idOf(2), kind, new byte[kind.maxBytes() + 1]))
+            assertThatThrownBy(() -> node1.network().send(idOf(2), kind, new byte[kind.maxBytes() + 1]))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(kind.name());
         }
         for (Topic topic : Topic.values()) {
             byte[] payload = new byte[topic.maxBytes() + 1];
-            assertThatThrownBy(() -> one.network().publish(topic, item(1), payload))
+            assertThatThrownBy(() -> node1.network().publish(topic, item(1), payload))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining(topic.name());
-            assertThatThrownBy(() -> one.network().push(List.of(), topic, item(1), payload))
+            assertThatThrownBy(() -> node1.network().push(List.of(), topic, item(1), payload))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -232,97 +235,97 @@ public abstract class AbstractTransportContractTest {
 
     @Test
     void anItemThatTheListenerDoesNotWantIsNotDelivered() {
-        List<TestNode> two = mesh(2);
-        two.get(1).listener().wanting((topic, id) -> !id.equals(item(1)));
-        two.get(0).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {1});
-        two.get(0).network().publish(Topic.BLOCKS, item(2), new byte[] {2});
-        await("the wanted item", () -> two.get(1).listener().gossip().size() == 1);
-        assertThat(two.get(1).listener().asked()).contains(item(1), item(2));
-        assertThat(two.get(1).listener().gossip().get(0).topic()).isEqualTo(Topic.BLOCKS);
+        List<TestNode> node2 = mesh(2);
+        node2.get(1).listener().wanting((topic, id) -> !id.equals(item(1)));
+        node2.get(0).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {1});
+        node2.get(0).network().publish(Topic.BLOCKS, item(2), new byte[] {2});
+        await("the wanted item", () -> node2.get(1).listener().gossip().size() == 1);
+        assertThat(node2.get(1).listener().asked()).contains(item(1), item(2));
+        assertThat(node2.get(1).listener().gossip().get(0).topic()).isEqualTo(Topic.BLOCKS);
     }
 
     @Test
     void anItemPublishedTwiceIsDeliveredOnce() {
-        List<TestNode> two = mesh(2);
-        two.get(0).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {1});
-        two.get(0).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {1});
-        two.get(0).network().publish(Topic.TRANSACTIONS, item(2), new byte[] {2});
-        await("both items", () -> two.get(1).listener().gossip().size() >= 2);
-        assertThat(two.get(1).listener().gossip()).hasSize(2);
+        List<TestNode> node2 = mesh(2);
+        node2.get(0).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {1});
+        node2.get(0).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {1});
+        node2.get(0).network().publish(Topic.TRANSACTIONS, item(2), new byte[] {2});
+        await("both items", () -> node2.get(1).listener().gossip().size() >= 2);
+        assertThat(node2.get(1).listener().gossip()).hasSize(2);
     }
 
     @Test
     void aPushedItemArrivesWithoutBeingAskedForAndOnlyWhereItWasPushed() {
-        List<TestNode> three = mesh(3);
-        three.get(1).listener().wanting((topic, id) -> false);
-        three.get(0).network().push(List.of(three.get(1).id(), idOf(9)), Topic.TRANSACTIONS, item(1), new byte[] {7});
-        await("the pushed item", () -> three.get(1).listener().gossip().size() == 1);
-        assertThat(three.get(1).listener().gossip().get(0).payload()).containsExactly(7);
-        assertThat(three.get(2).listener().gossip()).isEmpty();
+        List<TestNode> node3 = mesh(3);
+        node3.get(1).listener().wanting((topic, id) -> false);
+        node3.get(0).network().push(List.of(node3.get(1).id(), idOf(9)), Topic.TRANSACTIONS, item(1), new byte[] {7});
+        await("the pushed item", () -> node3.get(1).listener().gossip().size() == 1);
+        assertThat(node3.get(1).listener().gossip().get(0).payload()).containsExactly(7);
+        assertThat(node3.get(2).listener().gossip()).isEmpty();
     }
 
     @Test
     void aNodeOfAnotherChainNeverConnects() {
-        TestNode one = start(1);
-        TestNode stranger = start(2, Hash.fromHex("dd".repeat(32)), 1, id -> true, transport(List.of(one)));
-        TestNode friend = start(3, one);
-        awaitConnected(one, friend);
-        assertThat(one.listener().connected()).containsExactly(friend.id());
+        TestNode node1 = start(1);
+        TestNode stranger = start(2, Hash.fromHex("dd".repeat(32)), 1, id -> true, transport(List.of(node1)));
+        TestNode friend = start(3, node1);
+        awaitConnected(node1, friend);
+        assertThat(node1.listener().connected()).containsExactly(friend.id());
         assertThat(stranger.listener().connected()).isEmpty();
     }
 
     @Test
     void aNodeThatIsNotAdmittedNeverConnects() {
-        TestNode one = start(1, CHAIN, 1, id -> !id.equals(idOf(2)), transport(List.of()));
-        TestNode stranger = start(2, one);
-        TestNode friend = start(3, one);
-        awaitConnected(one, friend);
-        assertThat(one.listener().connected()).containsExactly(friend.id());
-        assertThat(stranger.listener().connected()).doesNotContain(one.id());
+        TestNode node1 = start(1, CHAIN, 1, id -> !id.equals(idOf(2)), transport(List.of()));
+        TestNode stranger = start(2, node1);
+        TestNode friend = start(3, node1);
+        awaitConnected(node1, friend);
+        assertThat(node1.listener().connected()).containsExactly(friend.id());
+        assertThat(stranger.listener().connected()).doesNotContain(node1.id());
     }
 
     @Test
     void aClosedNodeIsMissedAndFoundAgainWhenItComesBack() {
-        List<TestNode> three = mesh(3);
-        TestNode gone = three.get(0);
+        List<TestNode> node3 = mesh(3);
+        TestNode gone = node3.get(0);
         gone.close();
         await(
                 "the others miss it",
-                () -> !three.get(1).knows(gone) && !three.get(2).knows(gone));
+                () -> !node3.get(1).knows(gone) && !node3.get(2).knows(gone));
         TestNode back = start(1, CHAIN, 1, id -> true, sameAddress(gone, List.of()));
-        awaitConnected(back, three.get(1));
-        awaitConnected(back, three.get(2));
-        three.get(1).network().send(back.id(), MessageKind.CONSENSUS, new byte[] {5});
+        awaitConnected(back, node3.get(1));
+        awaitConnected(back, node3.get(2));
+        node3.get(1).network().send(back.id(), MessageKind.CONSENSUS, new byte[] {5});
         await("a message to it", () -> back.numbers().equals(List.of(5)));
     }
 
     @Test
     void aPeerThatIsPenalizedOftenEnoughIsCutOff() {
-        List<TestNode> two = mesh(2);
+        List<TestNode> node2 = mesh(2);
         for (int i = 0; i < 50; i++) {
-            two.get(0).network().penalize(two.get(1).id(), "nonsense");
+            node2.get(0).network().penalize(node2.get(1).id(), "nonsense");
         }
-        await("the end", () -> !two.get(0).listener().disconnected().isEmpty());
+        await("the end", () -> !node2.get(0).listener().disconnected().isEmpty());
         await(
                 "the other side hears of it",
-                () -> !two.get(1).listener().disconnected().isEmpty());
+                () -> !node2.get(1).listener().disconnected().isEmpty());
     }
 
     @Test
     void afterCloseNothingIsSentNothingIsHeardAndClosingAgainDoesNothing() {
-        List<TestNode> two = mesh(2);
-        Network network = two.get(0).network();
+        List<TestNode> node2 = mesh(2);
+        Network network = node2.get(0).network();
         network.close();
-        int heard = two.get(0).listener().messages().size();
-        assertThat(two.get(0).listener().disconnected()).hasSize(1);
+        int heard = node2.get(0).listener().messages().size();
+        assertThat(node2.get(0).listener().disconnected()).hasSize(1);
         assertThat(network.peers()).isEmpty();
-        assertThat(network.send(two.get(1).id(), MessageKind.CONSENSUS, new byte[1]))
+        assertThat(network.send(node2.get(1).id(), MessageKind.CONSENSUS, new byte[1]))
                 .isFalse();
         network.publish(Topic.TRANSACTIONS, item(1), new byte[1]);
-        network.push(List.of(two.get(1).id()), Topic.TRANSACTIONS, item(1), new byte[1]);
-        network.penalize(two.get(1).id(), "too late");
+        network.push(List.of(node2.get(1).id()), Topic.TRANSACTIONS, item(1), new byte[1]);
+        network.penalize(node2.get(1).id(), "too late");
         network.close();
-        assertThat(two.get(0).listener().messages()).hasSize(heard);
+        assertThat(node2.get(0).listener().messages()).hasSize(heard);
     }
 
     private static List<byte[]> received(TestNode node, MessageKind kind) {

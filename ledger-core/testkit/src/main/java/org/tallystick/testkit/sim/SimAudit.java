@@ -157,10 +157,11 @@ final class SimAudit {
     }
 
     private void compare(SimMachine first, SimMachine other, long height) {
-        BlockRef one = first.ledger().head();
-        BlockRef two = other.ledger().head();
-        if (!one.equals(two)) {
-            violation("SAFETY: n" + first.number() + " is at " + one + ", n" + other.number() + " at " + two);
+        BlockRef firstHead = first.ledger().head();
+        BlockRef otherHead = other.ledger().head();
+        if (!firstHead.equals(otherHead)) {
+            violation(
+                    "SAFETY: n" + first.number() + " is at " + firstHead + ", n" + other.number() + " at " + otherHead);
         }
         long step = Math.max(1, height / 8);
         for (long h = height; h > 0; h -= step) {
