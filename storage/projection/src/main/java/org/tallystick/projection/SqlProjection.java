@@ -91,10 +91,24 @@ public final class SqlProjection implements Projection {
      * A projection into an H2 database in the subdirectory {@code lists} of a directory. That is made now if it is missing, and closed to
      * other users of the machine. The host reads the database through {@link #dataSource()}.
      *
-     * @throws LedgerException when the subdirectory cannot be made
+     * @throws LedgerException when the optional dependency {@code com.h2database:h2} is missing, or the subdirectory cannot be
+     *     made
      */
     public static SqlProjection embedded(Path directory) {
+        requireH2();
         return into(EmbeddedDatabase.in(directory));
+    }
+
+    /** Without this check the host would get a {@code NoClassDefFoundError} that names no dependency. */
+    private static void requireH2() {
+        try {
+            Class.forName("org.h2.jdbcx.JdbcDataSource", false, SqlProjection.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new LedgerException(
+                    "SqlProjection.embedded needs H2: add the dependency com.h2database:h2, and on the module path"
+                            + " \"requires com.h2database\"",
+                    e);
+        }
     }
 
     /**

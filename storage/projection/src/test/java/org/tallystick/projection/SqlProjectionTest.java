@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,6 +25,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.LedgerException;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Arguments and life cycle; {@link ProjectionContract} has what is written. */
@@ -41,6 +45,36 @@ class SqlProjectionTest {
 
     private static Selection all(String name) {
         return new Selection(new ContractId("grants"), name, List.of(), Optional.empty(), false, Optional.empty(), 1);
+    }
+
+    @Test
+    void anEmbeddedDatabaseWithoutH2NamesTheDependency() throws Exception {
+        URL projectionClasses =
+                SqlProjection.class.getProtectionDomain().getCodeSource().getLocation();
+        try (URLClassLoader host = new URLClassLoader(new URL[] {projectionClasses}, new WithoutH2AndProjection())) {
+            Method embedded = host.loadClass(SqlProjection.class.getName()).getMethod("embedded", Path.class);
+
+            assertThatThrownBy(() -> embedded.invoke(null, directory))
+                    .cause()
+                    .isInstanceOf(LedgerException.class)
+                    .hasMessageContaining("add the dependency com.h2database:h2");
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /** Hides H2, and the projection too, so that a loader below this one loads its own copy of that. */
+    private static final class WithoutH2AndProjection extends ClassLoader {
+        WithoutH2AndProjection() {
+            super(SqlProjectionTest.class.getClassLoader());
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.startsWith("org.h2.") || name.startsWith(SqlProjection.class.getPackageName())) {
+                throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+        }
     }
 
     @Test
