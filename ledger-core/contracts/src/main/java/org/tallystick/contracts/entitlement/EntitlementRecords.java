@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.CallContext;
-import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Label;
 import org.tallystick.contract.Published;
@@ -14,7 +12,6 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
-import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -45,17 +42,17 @@ public abstract class EntitlementRecords extends RecordContract {
 
     /** The states of a scheme. */
     public enum State {
-        /** Rights are issued, and nobody pays yet. */
+        /** Rights are issued; payments are not possible yet. */
         WAITING,
         /** People pay. */
         ACTIVE,
-        /** Nobody pays for now. */
+        /** Payments are suspended. */
         PAUSED,
         /** Nothing is issued or paid any more; refunds and payouts go on. */
         CLOSED
     }
 
-    /** How a shop stands to a scheme. */
+    /** Whether a shop takes part in a scheme. */
     public enum Admission {
         /** It asks to take part. */
         REQUESTED,
@@ -69,11 +66,11 @@ public abstract class EntitlementRecords extends RecordContract {
 
     /** What has become of a payment. */
     public enum Booking {
-        /** Set aside for the shop. */
+        /** Reserved for the shop until it delivers. */
         RESERVED,
-        /** Set aside until the issuer has looked at it. */
+        /** Reserved until the issuer has reviewed it. */
         HELD,
-        /** Set aside until the issuer has decided on the holder's bill. */
+        /** Reserved until the issuer has decided on the holder's bill. */
         CLAIMED,
         /** The shop has earned it. */
         PAID,
@@ -90,33 +87,16 @@ public abstract class EntitlementRecords extends RecordContract {
             return granted.plus(refunded).minus(paid).minus(reserved);
         }
 
-        Budget plus(long grant, long reserve, long pay, long refund) {
-            return new Budget(add(granted, grant), add(reserved, reserve), add(paid, pay), add(refunded, refund));
+        Budget plus(BudgetChange change) {
+            return new Budget(
+                    add(granted, change.granted()),
+                    add(reserved, change.reserved()),
+                    add(paid, change.paid()),
+                    add(refunded, change.refunded()));
         }
     }
 
-    /** The clock of terms, which stands still while the contract is stopped. */
-    static Instant running(StateReader state, Instant now) {
-        return now.minus(state.stoppedFor(now));
-    }
-
-    static boolean isDue(CallContext context, Payment payment) {
-        return !running(context, context.timestamp()).isBefore(payment.due());
-    }
-
-    static void requireBeforeEnd(CallContext context, Plan plan, Instant at) throws ContractRevert {
-        Instant end = plan.end().plus(context.stoppedFor(context.timestamp()));
-        require(at.isBefore(end), new OutsideTerm(plan.terms().from(), end));
-    }
-
-    static Amount remaining(Amount limit, Amount used) {
-        return used.compareTo(limit) < 0 ? limit.minus(used) : Amount.ZERO;
-    }
-
-    static void requireAtMost(Amount amount, Amount left, Reason otherwise) throws ContractRevert {
-        require(amount.compareTo(left) <= 0, otherwise);
-    }
-
+    /** An amount plus a number that may be negative. */
     static Amount add(Amount amount, long more) {
         return Amount.of(Math.addExact(amount.units(), more));
     }
@@ -127,7 +107,7 @@ public abstract class EntitlementRecords extends RecordContract {
     /** The key of a person's right; a random number stands for the person, and only the issuer knows for whom. */
     public record Owner(Scheme scheme, Hash person) {}
 
-    /** A person's right. */
+    /** A person's right: its budget, whether it can pay or is blocked, and the block time of its last payment. */
     public record Right(Budget budget, boolean active, Instant lastPayment) {}
 
     /** A shop or a card in a scheme. */
@@ -140,8 +120,18 @@ public abstract class EntitlementRecords extends RecordContract {
             return limit.minus(spent);
         }
 
+        static Card reusable(Hash person, Amount limit) {
+            return new Card(person, limit, Amount.ZERO, false);
+        }
+
+        static Card coupon(Hash person, Amount limit) {
+            return new Card(person, limit, Amount.ZERO, true);
+        }
+
+        /** The card after a payment, or with negative units after a refund. A coupon is used up either way. */
         Card spend(long units) {
-            return new Card(person, limit, once ? limit : Amount.of(Math.max(0, spent.units() + units)), once);
+            Amount spentNow = once ? limit : Amount.of(Math.max(0, spent.units() + units));
+            return new Card(person, limit, spentNow, once);
         }
     }
 
@@ -153,8 +143,12 @@ public abstract class EntitlementRecords extends RecordContract {
             return new Shop(next, offered, earned, paidOut);
         }
 
-        Shop plus(long earn, long payOut) {
-            return new Shop(admission, products, add(earned, earn), add(paidOut, payOut));
+        Shop plusEarned(long units) {
+            return new Shop(admission, products, add(earned, units), paidOut);
+        }
+
+        Shop plusPaidOut(long units) {
+            return new Shop(admission, products, earned, add(paidOut, units));
         }
     }
 
@@ -164,7 +158,7 @@ public abstract class EntitlementRecords extends RecordContract {
     /** How many units of a product people can buy, together and each. */
     public record Limits(Amount all, Amount each) {}
 
-    /** The key of a product, and of what a person has bought of it. */
+    /** The key of a product's sales: to one person, or without a person to all. */
     public record Sold(Scheme scheme, Product product, Optional<Hash> person) {}
 
     /** What is bought, where, for how much; {@code later} when the shop is to get the amount only with the goods. */
@@ -244,7 +238,7 @@ public abstract class EntitlementRecords extends RecordContract {
     /** Begins, starts, pauses, resumes or closes a scheme. The terms stay once it has started or granted something. */
     public record SetScheme(Scheme scheme, Terms terms, State state) implements Call<Void> {}
 
-    /** Limits a product. */
+    /** The issuer limits how many units of a product can be bought. */
     public record SetLimits(Scheme scheme, Product product, Limits limits) implements Call<Void> {}
 
     /** The sender's shop asks to take part, with these products, or leaves. */
@@ -261,7 +255,7 @@ public abstract class EntitlementRecords extends RecordContract {
     /** Grants a person a right, on a first card without limit. A second one for the same person is refused. */
     public record Issue(Owner owner, AccountId card, Amount amount) implements Call<Void> {}
 
-    /** Corrects what was granted, and blocks a right or gives it free. */
+    /** Corrects what was granted, and blocks or unblocks the right. What has been spent cannot be taken back. */
     public record Correct(
             Owner owner,
             Amount granted,
@@ -277,7 +271,10 @@ public abstract class EntitlementRecords extends RecordContract {
     /** The shop submits a consent. Sent again, it reverts with what has become of the payment. */
     public record Pay(Signed<Consent> consent) implements Call<Booking> {}
 
-    /** The shop has delivered, or the issuer has looked at a held payment. After 14 days anybody may send it. */
+    /**
+     * The shop has delivered, or the issuer has reviewed a held payment or a claim. Any account may confirm a
+     * reservation after 14 days. A payment to a shop that has left is cancelled instead.
+     */
     public record Confirm(PaymentId payment) implements Call<Booking> {}
 
     /** The shop or the issuer cancels what is not paid yet, or the holder a reservation that is not due. */
@@ -331,7 +328,7 @@ public abstract class EntitlementRecords extends RecordContract {
     @Label(in = "nl", value = "Een verkoop moet binnen {days} dagen worden ingevoerd.")
     public record TooLate(int days) implements Reason {}
 
-    /** The scheme is not in a state for this; WAITING for one that nobody has begun. */
+    /** The scheme is not in a state for this; WAITING also for one that does not exist. */
     @Label(in = "en", value = "This is not possible while the scheme is {state}.")
     @Label(in = "nl", value = "Dit kan niet zolang de regeling {state} is.")
     public record WrongState(State state) implements Reason {}
@@ -366,12 +363,12 @@ public abstract class EntitlementRecords extends RecordContract {
     @Label(in = "nl", value = "Het kleinste bedrag is {smallest}.")
     public record TooSmall(Amount smallest) implements Reason {}
 
-    /** The limit per person, of a right or of a product. */
+    /** The limit for one person, of a right or of a product, would be exceeded. */
     @Label(in = "en", value = "One person can have {left} more of this.")
     @Label(in = "nl", value = "Eén persoon kan hiervan nog {left} krijgen.")
     public record LimitReached(Amount left) implements Reason {}
 
-    /** What there is in all, of a scheme or of a product. */
+    /** The total of a scheme, or the stock of a product, would be exceeded. */
     @Label(in = "en", value = "In all, {left} of this is left.")
     @Label(in = "nl", value = "In totaal is hiervan nog {left} over.")
     public record SoldOut(Amount left) implements Reason {}
