@@ -65,22 +65,28 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     /** The name of the key in an account's key file. */
     public static final String ACCOUNT_KEY = "account";
 
+    /** HOST:PORT; the brackets around an IPv6 address are no part of the first group. */
+    private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})");
+
+    private static final Pattern LOOPBACK_HOST = Pattern.compile("localhost|127\\..*|::1");
+    private static final int PASSPHRASE_BYTES = 24;
+
     /** Copies the values. */
     public NodeSettings {
         given = Map.copyOf(given);
     }
 
-    /** The value, or the preset. */
+    /** The given value of a setting, or else its preset, without surrounding white space. Empty means not set. */
     public String text(Setting setting) {
         return given.getOrDefault(setting, setting.preset()).strip();
     }
 
-    /** A value that is true or false. */
+    /** The value of a setting that must be {@code true} or {@code false}. */
     public boolean flag(Setting setting) {
         return (Boolean) read(setting, text -> ValueJson.parse(FieldType.Basic.BOOLEAN, text));
     }
 
-    /** A value that is a path. */
+    /** The absolute path that a setting names. A relative one starts in the node's directory. */
     public Path path(Setting setting) {
         return setting == Setting.DIRECTORY
                 ? Path.of(text(setting)).toAbsolutePath().normalize()
@@ -108,20 +114,23 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         }
     }
 
-    /** The failure for a value that cannot be used. */
+    /** Makes, and does not throw, the exception for a value that cannot be used. Its message names the setting. */
     public SettingException wrong(Setting setting, String why) {
         return new SettingException("change " + prefix + setting.key() + ": " + why);
     }
 
-    private <T> T read(Setting setting, Function<String, T> reader) {
+    /** Parses a value; turns the parser's {@link IllegalArgumentException} into one that names the setting. */
+    private <T> T read(Setting setting, Function<String, T> parser) {
         try {
-            return reader.apply(text(setting));
+            return parser.apply(text(setting));
+        } catch (NumberFormatException e) {
+            throw wrong(setting, text(setting) + " is not a number");
         } catch (IllegalArgumentException e) {
-            throw wrong(
-                    setting, e instanceof NumberFormatException ? text(setting) + " is not a number" : e.getMessage());
+            throw wrong(setting, e.getMessage());
         }
     }
 
+    /** As {@link #read}, for each item of a list. Callers also use it to hand the items to a builder that checks them. */
     private <T> List<T> each(Setting setting, Function<String, T> reader) {
         String separator = setting == Setting.HOLD_FOR ? "\\s*,\\s*" : "[,\\s]+"; // a name can have spaces
         return read(
@@ -133,14 +142,14 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     }
 
     private static InetSocketAddress address(String text) {
-        Matcher parts = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})").matcher(text);
+        Matcher parts = HOST_AND_PORT.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException("expected HOST:PORT, not \"" + text + "\"");
         }
         return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
     }
 
-    /** The genesis. */
+    /** Reads the genesis file, which must exist. */
     public Genesis genesis() {
         if (!Files.exists(path(Setting.GENESIS))) {
             throw wrong(
@@ -159,12 +168,15 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         return Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
     }
 
-    /** The key of the organisation's account. */
+    /** Opens the key file of the organisation's account, which must exist. */
     public PrivateKey account() {
         return KeyFile.open(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
     }
 
-    /** A client of the organisation's account. */
+    /**
+     * A client that signs with {@link #account()}, for the account of {@link Setting#ACCOUNT_ID} or else that of the
+     * key.
+     */
     public AccountClient client(Ledger ledger) {
         return read(
                 Setting.ACCOUNT_ID,
@@ -186,7 +198,7 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
                 OwnerOnlyFile.directory(path(Setting.DIRECTORY));
             }
             if (!Files.exists(path(Setting.PASSPHRASE_FILE)) && !Files.exists(path(Setting.KEYS))) {
-                byte[] random = new byte[24];
+                byte[] random = new byte[PASSPHRASE_BYTES];
                 JdkProvider.random().nextBytes(random);
                 OwnerOnlyFile.create(
                         path(Setting.PASSPHRASE_FILE), Base64.getUrlEncoder().encode(random), JdkProvider.random());
@@ -202,13 +214,19 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     /** Begins a genesis with the engine bft, the built-in contracts, and the lowest version of each other contract. */
     public static Genesis.Builder founding(String network, List<Contract<?>> contracts) {
         Genesis.Builder genesis = Genesis.builder(network, BftEngine.NAME, SystemRuntime.CLOCK.instant());
-        Stream.of(TokenContract.ID, AccessContract.ID, AccountsContract.ID, AttachmentsContract.ID)
-                .forEach(id -> genesis.contract(id, 1));
-        Set<ContractId> seen = new HashSet<>();
-        contracts.stream()
+        for (ContractId builtIn :
+                List.of(TokenContract.ID, AccessContract.ID, AccountsContract.ID, AttachmentsContract.ID)) {
+            genesis.contract(builtIn, 1);
+        }
+        List<Contract<?>> lowestFirst = contracts.stream()
                 .sorted(Comparator.comparingInt(Contract::version))
-                .filter(contract -> seen.add(contract.id()))
-                .forEach(contract -> genesis.contract(contract.ref()));
+                .toList();
+        Set<ContractId> listed = new HashSet<>();
+        for (Contract<?> contract : lowestFirst) {
+            if (listed.add(contract.id())) {
+                genesis.contract(contract.ref());
+            }
+        }
         return genesis;
     }
 
@@ -225,12 +243,13 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     public NettyTransport transport() {
         NettyTransport transport = NettyTransport.listen(read(Setting.LISTEN, NodeSettings::address))
                 .bootstrap(each(Setting.PEERS, NodeSettings::address));
-        return read(
-                Setting.ANNOUNCE,
-                text -> text.isEmpty()
-                        ? transport
-                        : transport.announce(
-                                address(text).getHostString(), address(text).getPort()));
+        if (text(Setting.ANNOUNCE).isEmpty()) {
+            return transport;
+        }
+        return read(Setting.ANNOUNCE, text -> {
+            InetSocketAddress announced = address(text);
+            return transport.announce(announced.getHostString(), announced.getPort());
+        });
     }
 
     /** The gateway, if one is wanted; not yet started. */
@@ -241,26 +260,37 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         InetSocketAddress local = read(Setting.GATEWAY_LISTEN, NodeSettings::address);
         HttpGateway gateway = HttpGateway.listen(local.getHostString(), local.getPort());
         each(Setting.GATEWAY_ADDRESSES, text -> gateway.address(URI.create(text)));
-        GatewayLimits preset = GatewayLimits.DEFAULT;
-        int connections = read(
-                Setting.GATEWAY_CONNECTIONS,
-                text -> new GatewayLimits(Integer.parseInt(text), preset.workMillis(), preset.timeout()).connections());
-        read(
-                Setting.GATEWAY_WORK_MILLIS,
-                text -> gateway.limits(new GatewayLimits(connections, Integer.parseInt(text), preset.timeout())));
+        applyLimits(gateway);
         each(Setting.GATEWAY_PROXIES, gateway::trustedProxy);
         each(Setting.GATEWAY_ORIGINS, text -> gateway.allowOrigin(URI.create(text)));
         each(Setting.GATEWAY_READERS, text -> gateway.reader(AccountId.fromHex(text)));
         each(Setting.GATEWAY_PUBLIC, text -> gateway.publicScope(text.equals("all") ? "" : text));
-        for (Setting needed : List.of(Setting.GATEWAY_KEY_STORE, Setting.GATEWAY_ADDRESSES)) {
-            if (text(needed).isEmpty() && !local.getHostString().matches("localhost|127\\..*|::1")) {
-                throw wrong(needed, "a gateway that other machines reach needs it");
-            }
+        if (!LOOPBACK_HOST.matcher(local.getHostString()).matches()) {
+            requireForRemoteClients(Setting.GATEWAY_KEY_STORE);
+            requireForRemoteClients(Setting.GATEWAY_ADDRESSES);
         }
-        return Optional.of(
-                text(Setting.GATEWAY_KEY_STORE).isEmpty()
-                        ? gateway
-                        : gateway.tls(path(Setting.GATEWAY_KEY_STORE), () -> secret(Setting.GATEWAY_PASSWORD_FILE)));
+        if (text(Setting.GATEWAY_KEY_STORE).isEmpty()) {
+            return Optional.of(gateway);
+        }
+        return Optional.of(gateway.tls(path(Setting.GATEWAY_KEY_STORE), () -> secret(Setting.GATEWAY_PASSWORD_FILE)));
+    }
+
+    /** Has {@link GatewayLimits} check one setting at a time, so that a message names the wrong one. */
+    private void applyLimits(HttpGateway gateway) {
+        GatewayLimits preset = GatewayLimits.DEFAULT;
+        GatewayLimits withConnections = read(
+                Setting.GATEWAY_CONNECTIONS,
+                text -> new GatewayLimits(Integer.parseInt(text), preset.workMillis(), preset.timeout()));
+        read(
+                Setting.GATEWAY_WORK_MILLIS,
+                text -> gateway.limits(
+                        new GatewayLimits(withConnections.connections(), Integer.parseInt(text), preset.timeout())));
+    }
+
+    private void requireForRemoteClients(Setting needed) {
+        if (text(needed).isEmpty()) {
+            throw wrong(needed, "a gateway that other machines reach needs it");
+        }
     }
 
     /** A node with its contracts and without services. In development this founds its ledger, once. */
@@ -268,14 +298,8 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         LedgerBuilder node = Ledger.builder()
                 .transport(transport())
                 .storage(storage())
-                .retention(read(
-                        Setting.KEEP_BLOCKS,
-                        text -> text.equals("0")
-                                ? Retention.ALL_BLOCKS
-                                : Retention.ofBlocks(Long.parseLong(text)).withoutHistoricalState()));
-        if (flag(Setting.DEVELOPMENT)
-                && !Files.exists(path(Setting.GENESIS))
-                && !Files.exists(storage().directory())) {
+                .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
+        if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             GenesisFile.save(
                     path(Setting.GENESIS), alone(createKeys(), account().publicKey(), contracts));
         }
@@ -294,6 +318,18 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
                         FileAttachmentStore.at(file("attachments")),
                         FileKeyVault.at(file("vault"), secret(Setting.PASSPHRASE_FILE)))
                 .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
+    }
+
+    private static Retention retention(String blocksToKeep) {
+        if (blocksToKeep.equals("0")) {
+            return Retention.ALL_BLOCKS;
+        }
+        return Retention.ofBlocks(Long.parseLong(blocksToKeep)).withoutHistoricalState();
+    }
+
+    /** A store counts too: if only its genesis file is missing, a new genesis would not fit it. */
+    private boolean hasLedger() {
+        return Files.exists(path(Setting.GENESIS)) || Files.exists(storage().directory());
     }
 
     private Checkpoint checkpoint() {

@@ -9,21 +9,29 @@ import org.tallystick.model.LedgerException;
 /** A setting is wrong. The message is one sentence that names it. */
 public final class SettingException extends LedgerException {
     private static final long serialVersionUID = 1L;
+    private static final int WEIGHT_OF_SHARED_PAIR = 4;
 
-    /** With that sentence. */
+    /** Takes one sentence that names the setting and says what to do. */
     public SettingException(String message) {
         super(message);
     }
 
-    /** For a name that is none of the known ones; suggests the one that shares most pairs of letters with it. */
+    /**
+     * The exception for a misspelt name, which suggests the most similar known one.
+     *
+     * @param known the names of all settings; not empty
+     */
     public static SettingException unknown(String name, List<String> known) {
-        String nearest = Collections.max(
-                known,
-                Comparator.comparingLong(other -> 4
-                                * IntStream.range(1, name.length())
-                                        .filter(i -> other.contains(name.substring(i - 1, i + 1)))
-                                        .count()
-                        - other.length()));
+        String nearest = Collections.max(known, Comparator.comparingLong(candidate -> similarity(name, candidate)));
         return new SettingException("there is no setting " + name + "; remove it, or write " + nearest);
+    }
+
+    /** Counts shared pairs of letters. Length counts against a candidate, as a long name shares pairs by chance. */
+    private static long similarity(String name, String candidate) {
+        long sharedPairs = IntStream.range(0, name.length() - 1)
+                .mapToObj(start -> name.substring(start, start + 2))
+                .filter(candidate::contains)
+                .count();
+        return WEIGHT_OF_SHARED_PAIR * sharedPairs - candidate.length();
     }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Calls and queries, by the schema. */
+/** The commands {@code call} and {@code query}, which read their arguments by the contract's schema on the ledger. */
 final class ContractCommands {
     private static final String WORDS = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
@@ -41,37 +41,27 @@ final class ContractCommands {
 
     /** A call or query as it was typed. */
     record Typed(SchemaDecoder decoder, ContractSchema.Operation operation, RecordValue value) {
+        /**
+         * Parses {@code CONTRACT NAME FIELD=VALUE...}. A failure says what would be possible.
+         *
+         * @param kind selects the calls or the queries of a schema
+         */
         static Typed of(
                 RunningNode node, List<String> words, Function<ContractSchema, List<ContractSchema.Operation>> kind)
                 throws MalformedException {
             SchemaDecoder decoder = node.decoder(words.isEmpty() ? "" : words.get(0));
-            List<ContractSchema.Operation> all = kind.apply(decoder.schema());
-            ContractSchema.Operation operation = all.stream()
-                    .filter(candidate ->
-                            words.size() > 1 && candidate.type().name().equalsIgnoreCase(words.get(1)))
-                    .findFirst()
-                    .orElseThrow(() -> Exit.USAGE.because(
-                            "name one of these:",
-                            all.stream()
-                                    .map(candidate -> candidate.type().name() + usage("", candidate.type()))
-                                    .toList()));
-            Map<String, String> given = new TreeMap<>();
-            for (String word : words.subList(2, words.size())) {
-                String[] pair = word.split("=", 2);
-                if (pair.length < 2 || given.put("." + pair[0], pair[1]) != null) {
-                    throw Exit.USAGE.because("expected each field once as FIELD=VALUE, not " + word);
-                }
-            }
+            String name = words.size() > 1 ? words.get(1) : "";
+            ContractSchema.Operation operation = operationNamed(name, kind.apply(decoder.schema()));
+            Map<String, String> given = fieldsByPath(words.subList(2, words.size()));
             try {
                 RecordValue value = (RecordValue) take("", operation.type(), given);
                 if (!given.isEmpty()) {
-                    throw new IllegalArgumentException("there is no field "
-                            + Collections.min(given.keySet()).substring(1));
+                    throw new IllegalArgumentException(
+                            "there is no field " + fieldName(Collections.min(given.keySet())));
                 }
                 return new Typed(decoder, operation, value);
             } catch (IllegalArgumentException e) {
-                throw Exit.USAGE.because(
-                        e.getMessage() + "; write " + operation.type().name() + usage("", operation.type()));
+                throw Exit.USAGE.because(e.getMessage() + "; write " + usage(operation));
             }
         }
 
@@ -88,11 +78,40 @@ final class ContractCommands {
         }
     }
 
+    private static ContractSchema.Operation operationNamed(String name, List<ContractSchema.Operation> operations) {
+        for (ContractSchema.Operation operation : operations) {
+            if (operation.type().name().equalsIgnoreCase(name)) {
+                return operation;
+            }
+        }
+        throw Exit.USAGE.because(
+                "name one of these:",
+                operations.stream().map(ContractCommands::usage).toList());
+    }
+
+    /** The values by path. The path of the whole record is empty, so that of a field begins with a dot: {@code .a.b}. */
+    private static Map<String, String> fieldsByPath(List<String> assignments) {
+        Map<String, String> given = new TreeMap<>();
+        for (String assignment : assignments) {
+            String[] nameAndValue = assignment.split("=", 2);
+            if (nameAndValue.length < 2 || given.containsKey("." + nameAndValue[0])) {
+                throw Exit.USAGE.because("expected each field once as FIELD=VALUE, not " + assignment);
+            }
+            given.put("." + nameAndValue[0], nameAndValue[1]);
+        }
+        return given;
+    }
+
+    /** A path as people type it: without the first dot. */
+    private static String fieldName(String path) {
+        return path.substring(1);
+    }
+
+    /** Builds the value at a path, and removes from {@code given} what it has used. */
     private static Object take(String path, FieldType type, Map<String, String> given) throws MalformedException {
         if (type instanceof FieldType.Maybe maybe) {
-            return given.keySet().stream().anyMatch(key -> (key + ".").startsWith(path + "."))
-                    ? Optional.of(take(path, maybe.of(), given))
-                    : Optional.empty();
+            boolean isGiven = given.keySet().stream().anyMatch(key -> key.equals(path) || key.startsWith(path + "."));
+            return isGiven ? Optional.of(take(path, maybe.of(), given)) : Optional.empty();
         }
         String text = given.remove(path);
         if (text == null && type instanceof RecordType record) {
@@ -102,12 +121,12 @@ final class ContractCommands {
             }
             return new RecordValue(record, values);
         } else if (text == null) {
-            throw new IllegalArgumentException(path.substring(1) + " is missing");
+            throw new IllegalArgumentException(fieldName(path) + " is missing");
         }
         try {
             return isJson(type) ? JsonValueReader.read(type, JsonText.parse(text)) : ValueJson.parse(type, text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(path.substring(1) + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException(fieldName(path) + ": " + e.getMessage(), e);
         }
     }
 
@@ -115,6 +134,11 @@ final class ContractCommands {
         return type instanceof RecordType || type instanceof FieldType.Sequence || type instanceof FieldType.Variant;
     }
 
+    private static String usage(ContractSchema.Operation operation) {
+        return operation.type().name() + usage("", operation.type());
+    }
+
+    /** The fields at and below a path as {@code FIELD=PLACEHOLDER}, each after a space. */
     private static String usage(String path, FieldType type) {
         if (type instanceof RecordType record) {
             return record.fields().stream()
@@ -123,18 +147,28 @@ final class ContractCommands {
         } else if (type instanceof FieldType.Maybe maybe) {
             return " [" + usage(path, maybe.of()).strip() + "]";
         }
-        return " " + path.substring(1) + "="
-                + (type instanceof FieldType.Choice choice
-                        ? String.join("|", choice.values())
-                        : type instanceof FieldType.Basic basic
-                                ? basic.name()
-                                : isJson(type) ? "JSON" : type instanceof FieldType.Data ? "HEX" : "TEXT");
+        return " " + fieldName(path) + "=" + placeholder(type);
     }
 
+    private static String placeholder(FieldType type) {
+        if (type instanceof FieldType.Choice choice) {
+            return String.join("|", choice.values());
+        } else if (type instanceof FieldType.Basic basic) {
+            return basic.name();
+        } else if (isJson(type)) {
+            return "JSON";
+        }
+        return type instanceof FieldType.Data ? "HEX" : "TEXT";
+    }
+
+    /** An answer for people; a list has a line for each item. */
     private static String shown(Object answer) {
-        return answer instanceof List<?> list && !list.isEmpty()
-                ? list.stream().map(JsonText::compact).collect(Collectors.joining("\n"))
-                : answer instanceof Map ? JsonText.compact(answer) : SafeText.line(Objects.toString(answer, "none"));
+        if (answer instanceof List<?> items && !items.isEmpty()) {
+            return items.stream().map(JsonText::compact).collect(Collectors.joining("\n"));
+        } else if (answer instanceof Map) {
+            return JsonText.compact(answer);
+        }
+        return SafeText.line(Objects.toString(answer, "none"));
     }
 
     @Command(name = "call", description = "Sign a call, and wait until it is final.")
@@ -155,15 +189,14 @@ final class ContractCommands {
                 throw node.reverted(why);
             }
             Object answer = call.answer(result.resultOrThrow());
-            return Reply.ok(
-                    "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + "."
-                            + (answer == null ? "" : " Answer:\n" + shown(answer)),
-                    "id",
-                    receipt.transactionId(),
-                    "height",
-                    "" + receipt.height(),
-                    "value",
-                    answer);
+            String text = "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + ".";
+            if (answer != null) {
+                text += " Answer:\n" + shown(answer);
+            }
+            return Reply.ok(text)
+                    .with("id", receipt.transactionId())
+                    .with("height", Long.toString(receipt.height()))
+                    .with("value", answer);
         }
     }
 
@@ -184,12 +217,8 @@ final class ContractCommands {
                 throw node.reverted(reverted.reason().get());
             }
             Object answer = query.answer(result.resultOrThrow());
-            return Reply.ok(
-                    shown(answer),
-                    "height",
-                    "" + ((QueryResult.Answer) result).at().height(),
-                    "value",
-                    answer);
+            long height = ((QueryResult.Answer) result).at().height();
+            return Reply.ok(shown(answer)).with("height", Long.toString(height)).with("value", answer);
         }
     }
 }

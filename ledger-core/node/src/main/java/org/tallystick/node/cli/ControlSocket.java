@@ -37,26 +37,36 @@ import org.tallystick.node.Setting;
  * Carries command lines to a running node, through a socket file that only the node's user can reach. The node greets with one
  * byte when it has room, and only then is the command sent: so a caller that gives up on a frozen node knows that nothing was
  * done.
+ *
+ * <p>Request and answer are each one JSON list, after which the sender shuts its output down:
+ *
+ * <ul>
+ *   <li>request: the caller's working directory, the pairs of {@link CallerFiles#identities()}, and the command's words;
+ *   <li>answer: the exit code, the standard output, and the standard error.
+ * </ul>
  */
 final class ControlSocket {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
     private static final int MAX_COMMANDS = 16;
-    private static final int MAX_REQUEST = 4 << 20;
+    private static final int MAX_REQUEST_BYTES = 4 << 20;
     private static final int MAX_FILE_NAME = 4_096;
-    private static final Duration GREETING = Duration.ofSeconds(30);
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(30);
     private static final long RETRY_MS = 100;
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final int MAX_PATH_BYTES = 100; // operating systems allow a socket little more
+    private static final int PARTS_OF_MESSAGE = 3;
 
     private ControlSocket() {}
 
     private static UnixDomainSocketAddress address(NodeSettings settings) {
         Path file = settings.file("control").resolve("socket");
-        if (Bytes.utf8(file.toString()).size() > 100) {
+        if (Bytes.utf8(file.toString()).size() > MAX_PATH_BYTES) {
             throw settings.wrong(Setting.DIRECTORY, "its path is too long for a socket; use a shorter one, or a link");
         }
         return UnixDomainSocketAddress.of(file);
     }
 
-    /** Only while the store is open here, which shows that an old socket belongs to no other process. */
+    /** Replaces an old socket file. Call it only while the store is open, which shows that no other node uses that file. */
     static ServerSocketChannel listen(NodeSettings settings) throws IOException {
         Path file = address(settings).getPath();
         Files.setPosixFilePermissions(
@@ -67,45 +77,42 @@ final class ControlSocket {
 
     /** Answers commands until the socket is closed. */
     static void serve(ServerSocketChannel server, RunningNode node) throws InterruptedException {
-        Semaphore room = new Semaphore(MAX_COMMANDS);
+        Semaphore freeSlots = new Semaphore(MAX_COMMANDS);
         while (server.isOpen()) {
             try {
-                if (!room.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
+                if (!freeSlots.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
                     continue;
                 }
-                SocketChannel client = server.accept();
-                Thread thread = new Thread(
-                        () -> {
-                            try {
-                                answer(client, node);
-                            } finally {
-                                room.release();
-                            }
-                        },
-                        "tallystick-command");
-                thread.setDaemon(true);
-                thread.start();
+                answerInBackground(server.accept(), node, freeSlots);
             } catch (ClosedChannelException e) {
                 return;
             } catch (IOException | OutOfMemoryError e) { // file descriptors or memory are short; the node goes on
-                room.release();
+                freeSlots.release();
                 LOG.warn("no command can be accepted: {}", e.toString());
-                TimeUnit.SECONDS.sleep(1);
+                TimeUnit.MILLISECONDS.sleep(PAUSE_AFTER_FAILURE.toMillis());
             }
         }
     }
 
+    private static void answerInBackground(SocketChannel client, RunningNode node, Semaphore freeSlots) {
+        Runnable task = () -> {
+            try {
+                answer(client, node);
+            } finally {
+                freeSlots.release();
+            }
+        };
+        Thread thread = new Thread(task, "tallystick-command");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     private static void answer(SocketChannel client, RunningNode node) {
         try (client) {
-            client.write(ByteBuffer.allocate(1));
-            List<JsonNode> request = JsonText.parse(
-                            Channels.newInputStream(client).readNBytes(MAX_REQUEST))
-                    .list(3);
-            Map<String, String> identities = new HashMap<>();
-            ((List<?>) JsonText.valueOf(request.get(1)))
-                    .stream()
-                            .map(pair -> (List<?>) pair)
-                            .forEach(pair -> identities.put((String) pair.get(0), (String) pair.get(1)));
+            client.write(ByteBuffer.allocate(1)); // the greeting
+            byte[] json = Channels.newInputStream(client).readNBytes(MAX_REQUEST_BYTES);
+            List<JsonNode> request = JsonText.parse(json).list(PARTS_OF_MESSAGE);
+            Map<String, String> identities = identitiesIn(request.get(1));
             CallerFiles files = new CallerFiles(Path.of(request.get(0).text()), identities);
             String[] words = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
             StringWriter out = new StringWriter();
@@ -117,6 +124,15 @@ final class ControlSocket {
         }
     }
 
+    private static Map<String, String> identitiesIn(JsonNode pairs) {
+        Map<String, String> identities = new HashMap<>();
+        for (Object item : (List<?>) JsonText.valueOf(pairs)) {
+            List<?> nameAndIdentity = (List<?>) item;
+            identities.put((String) nameAndIdentity.get(0), (String) nameAndIdentity.get(1));
+        }
+        return identities;
+    }
+
     private static void write(SocketChannel channel, List<?> message) throws IOException {
         Channels.newOutputStream(channel).write(JsonText.compact(message).getBytes(StandardCharsets.UTF_8));
         channel.shutdownOutput();
@@ -126,7 +142,7 @@ final class ControlSocket {
         long began = System.nanoTime();
         while (true) {
             try {
-                return greeted(SocketChannel.open(address(settings)));
+                return awaitGreeting(SocketChannel.open(address(settings)));
             } catch (IOException e) {
                 if (System.nanoTime() - began >= patience.toNanos()) {
                     throw Exit.NOT_READY.because("no node of this user runs in " + settings.path(Setting.DIRECTORY)
@@ -137,11 +153,11 @@ final class ControlSocket {
         }
     }
 
-    private static SocketChannel greeted(SocketChannel node) throws IOException {
+    private static SocketChannel awaitGreeting(SocketChannel node) throws IOException {
         try {
             try (Selector selector = Selector.open()) {
                 node.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-                if (selector.select(GREETING.toMillis()) == 0) {
+                if (selector.select(GREETING_TIMEOUT.toMillis()) == 0) {
                     throw Exit.NOT_READY.because(
                             "the node is frozen, or busy with " + MAX_COMMANDS + " other commands; nothing was sent");
                 }
@@ -161,6 +177,7 @@ final class ControlSocket {
     static int send(
             NodeSettings settings, Duration patience, CallerFiles files, List<String> words, Writer out, Writer err)
             throws InterruptedException {
+        // Only the node knows which words name files, so every word that could is identified.
         words.stream().filter(word -> word.length() <= MAX_FILE_NAME).forEach(files::note);
         List<List<String>> identities = files.identities().entrySet().stream()
                 .map(file -> List.of(file.getKey(), file.getValue()))
@@ -168,7 +185,7 @@ final class ControlSocket {
         try (SocketChannel node = connect(settings, patience)) {
             write(node, List.of(files.workingDirectory(), identities, words));
             List<JsonNode> answer =
-                    JsonText.parse(Channels.newInputStream(node).readAllBytes()).list(3);
+                    JsonText.parse(Channels.newInputStream(node).readAllBytes()).list(PARTS_OF_MESSAGE);
             out.write(answer.get(1).text());
             err.write(answer.get(2).text());
             return answer.get(0).natural();

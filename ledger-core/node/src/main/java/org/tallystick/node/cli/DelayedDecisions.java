@@ -23,11 +23,7 @@ final class DelayedDecisions implements Runnable {
     public void run() {
         Ledger ledger = node.ledger();
         try {
-            if (!started
-                    && ledger.config()
-                            .governance()
-                            .filter(governance -> governance.delayMs() > 0)
-                            .isPresent()) {
+            if (!started && hasDelay(ledger)) {
                 started = true;
                 ledger.keeper(
                         node.settings().client(ledger),
@@ -38,5 +34,12 @@ final class DelayedDecisions implements Runnable {
         } catch (RuntimeException e) {
             log.warn("this node cannot carry out delayed proposals: {}", e.getMessage());
         }
+    }
+
+    private static boolean hasDelay(Ledger ledger) {
+        return ledger.config()
+                .governance()
+                .filter(governance -> governance.delayMs() > 0)
+                .isPresent();
     }
 }

@@ -69,31 +69,32 @@ enum Exit {
                         .collect(Collectors.joining("\n  ")));
     }
 
+    /** The exit code and the sentence for whatever a command has thrown. */
     static CommandFailure of(Throwable fault) {
         if (fault instanceof CommandFailure failure) {
             return failure;
         } else if (fault instanceof CompletionException || fault instanceof ExecutionException) {
             return of(fault.getCause());
         } else if (fault instanceof FileSystemException file) {
-            return USAGE.because(file.getFile()
-                    + (fault instanceof NoSuchFileException
-                            ? " does not exist"
-                            : fault instanceof FileAlreadyExistsException
-                                    ? " exists already"
-                                    : " cannot be used" + why(file)));
-        } else if (kind(fault) == FAILED) {
+            return USAGE.because(file.getFile() + " " + problemOf(file));
+        } else if (codeFor(fault) == FAILED) {
             return FAILED.because(SafeText.line(fault.toString()));
         }
-        return kind(fault).because(SafeText.line(Objects.requireNonNullElse(fault.getMessage(), fault.toString())));
+        return codeFor(fault).because(SafeText.line(Objects.requireNonNullElse(fault.getMessage(), fault.toString())));
     }
 
-    private static String why(FileSystemException fault) {
-        return fault instanceof AccessDeniedException
-                ? ": permission denied"
-                : fault.getReason() == null ? "" : ": " + fault.getReason();
+    private static String problemOf(FileSystemException fault) {
+        if (fault instanceof NoSuchFileException) {
+            return "does not exist";
+        } else if (fault instanceof FileAlreadyExistsException) {
+            return "exists already";
+        } else if (fault instanceof AccessDeniedException) {
+            return "cannot be used: permission denied";
+        }
+        return fault.getReason() == null ? "cannot be used" : "cannot be used: " + fault.getReason();
     }
 
-    private static Exit kind(Throwable fault) {
+    private static Exit codeFor(Throwable fault) {
         if (fault instanceof StorageException storage) {
             return switch (storage.kind()) {
                 case LOCKED -> IN_USE;
@@ -113,11 +114,11 @@ enum Exit {
         } else if (isFailingDisk(fault) || isFailingDisk(fault.getCause())) {
             return DAMAGED;
         }
-        boolean isOfInput = fault instanceof LedgerException
+        boolean isCausedByInput = fault instanceof LedgerException
                 || fault instanceof MalformedException
                 || fault instanceof IOException
                 || fault instanceof IllegalArgumentException;
-        return isOfInput ? USAGE : FAILED;
+        return isCausedByInput ? USAGE : FAILED;
     }
 
     /** The JDK reports a wrong name or a missing right by a subclass, and a failed read or write by the class itself. */

@@ -1,17 +1,17 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
@@ -24,6 +24,7 @@ import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -46,6 +47,11 @@ final class FoundingCommands {
         WholeFile.write(file, Bytes.utf8(text).toArray());
     }
 
+    /** Checks the addresses in an option as a node would check the setting, by making a transport that is never opened. */
+    private static void requireAddresses(Setting setting, String value) {
+        new NodeSettings("--", Map.of(setting, value)).transport();
+    }
+
     @Command(name = "init", description = "Make a node's directory, its keys, and a card with the public ones.")
     static final class Init implements Local {
         @Parameters(paramLabel = "NAME", description = "Of the organisation.")
@@ -60,32 +66,20 @@ final class FoundingCommands {
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.settingsAsOwner();
-            new NodeSettings("--", Map.of(Setting.LISTEN, listen)).transport();
+            requireAddresses(Setting.LISTEN, listen);
             Path file = settings.file(MemberCard.FILE);
             if (Files.exists(file)) {
                 throw Exit.USAGE.because(file.getParent() + " has a node already; give another --directory");
             }
             Validator validator = settings.createKeys().validator(name);
             Path recovery = settings.file("recovery.p12");
-            MemberCard card = new MemberCard(
-                    validator,
-                    new Governor(
-                            name,
-                            AccountCodec.idOf(settings.account().publicKey()),
-                            KeyFile.openOrCreate(recovery, "recovery", settings.secret(Setting.PASSPHRASE_FILE))
-                                    .publicKey()));
+            AccountId account = AccountCodec.idOf(settings.account().publicKey());
+            PrivateKey recoveryKey =
+                    KeyFile.openOrCreate(recovery, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
+            MemberCard card = new MemberCard(validator, new Governor(name, account, recoveryKey.publicKey()));
             Files.createDirectories(settings.path(Setting.CONTRACTS));
             if (!Files.exists(settings.file(Tallystick.FILE))) {
-                writeText(
-                        settings.file(Tallystick.FILE),
-                        Stream.of(Setting.values())
-                                .filter(setting -> setting != Setting.DIRECTORY)
-                                .map(setting -> "# " + setting.meaning() + ".\n"
-                                        + (setting == Setting.LISTEN
-                                                ? "listen=" + listen
-                                                : "#" + setting.key() + "=" + setting.preset())
-                                        + "\n")
-                                .collect(Collectors.joining("\n")));
+                writeText(settings.file(Tallystick.FILE), settingsTemplate());
             }
             writeText(file, JsonText.print(card.json()));
             return new Reply(
@@ -94,6 +88,20 @@ final class FoundingCommands {
                             + " to the others; it has only public keys.\nBack up the .p12 files, and apart from them the passphrase.\nThen take "
                             + recovery + " off this machine.",
                     card.json());
+        }
+
+        /** Lists every setting with its meaning. All but {@code listen} are commented out. */
+        private String settingsTemplate() {
+            StringJoiner text = new StringJoiner("\n");
+            for (Setting setting : Setting.values()) {
+                if (setting == Setting.DIRECTORY) {
+                    continue; // the file is in it
+                }
+                String line =
+                        setting == Setting.LISTEN ? "listen=" + listen : "#" + setting.key() + "=" + setting.preset();
+                text.add("# " + setting.meaning() + ".\n" + line + "\n");
+            }
+            return text.toString();
         }
     }
 
@@ -137,36 +145,38 @@ final class FoundingCommands {
             governors.sort(Comparator.comparing(Governor::account));
             int majority = files.size() / 2 + 1;
             int deciding = Objects.requireNonNullElse(threshold, majority);
-            Genesis genesis = (anyAccount ? builder : builder.closedNetwork())
-                    .governance(new Governance(governors, deciding, Math.max(deciding, majority)))
+            int recovering = Math.max(deciding, majority);
+            if (!anyAccount) {
+                builder = builder.closedNetwork();
+            }
+            Genesis genesis = builder.governance(new Governance(governors, deciding, recovering))
                     .build();
             GenesisFile.save(out, genesis);
             Hash id = GenesisCodec.chainId(genesis);
-            return Reply.ok(
-                    summary(genesis) + "Send " + out + " to all, and tell them its id in another way:\n" + id,
-                    "id",
-                    id);
+            return Reply.ok(summary(genesis) + "Send " + out + " to all, and tell them its id in another way:\n" + id)
+                    .with("id", id);
         }
     }
 
+    /** What a founder should check in a genesis; each line ends with a line break. */
     private static String summary(Genesis genesis) {
-        return "Validators: "
-                + genesis.validators().validators().stream()
-                        .map(Validator::name)
-                        .collect(Collectors.joining(", ")) + "; "
-                + genesis.validators().maxFaulty() + " may fail\n"
-                + genesis.governance()
-                        .map(all -> "Governors:  "
-                                + all.governors().stream()
-                                        .map(Governor::name)
-                                        .sorted()
-                                        .collect(Collectors.joining(", "))
-                                + "; a decision needs " + all.threshold() + "\n")
-                        .orElse("")
-                + "Contracts:  "
-                + genesis.contracts().stream()
-                        .map(contract -> contract.id().name())
-                        .collect(Collectors.joining(", ")) + "\n";
+        String validators =
+                commaSeparated(genesis.validators().validators().stream().map(Validator::name));
+        String contracts = commaSeparated(
+                genesis.contracts().stream().map(contract -> contract.id().name()));
+        return "Validators: " + validators + "; " + genesis.validators().maxFaulty() + " may fail\n"
+                + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
+                + "Contracts:  " + contracts + "\n";
+    }
+
+    private static String governorsLine(Governance governance) {
+        String names = commaSeparated(
+                governance.governors().stream().map(Governor::name).sorted());
+        return "Governors:  " + names + "; a decision needs " + governance.threshold() + "\n";
+    }
+
+    private static String commaSeparated(Stream<String> names) {
+        return names.collect(Collectors.joining(", "));
     }
 
     @Command(name = "join", description = "Check a genesis, and make it this node's.")
@@ -183,7 +193,7 @@ final class FoundingCommands {
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.settingsAsOwner();
-            new NodeSettings("--", Map.of(Setting.PEERS, peers)).transport();
+            requireAddresses(Setting.PEERS, peers);
             Genesis genesis = GenesisFile.load(file);
             if (!GenesisCodec.chainId(genesis).toHex().equalsIgnoreCase(id)) {
                 throw Exit.OTHER_LEDGER.because(
@@ -193,9 +203,9 @@ final class FoundingCommands {
                 throw Exit.OTHER_LEDGER.because("this node has joined another ledger; give another --directory");
             }
             MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
-            boolean founder = genesis.validators().validators().contains(own.validator());
-            boolean governor = genesis.governance()
-                    .filter(all -> all.governors().contains(own.governor()))
+            boolean isValidator = genesis.validators().validators().contains(own.validator());
+            boolean isGovernor = genesis.governance()
+                    .filter(governance -> governance.governors().contains(own.governor()))
                     .isPresent();
             GenesisFile.save(settings.path(Setting.GENESIS), genesis);
             if (!peers.isEmpty()) {
@@ -205,15 +215,13 @@ final class FoundingCommands {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             }
-            return Reply.ok(
-                    summary(genesis)
-                            + (founder && governor
-                                    ? "Your card is in it unchanged. Next: tallystick run"
-                                    : "Your card is NOT in it, or was changed. If you are a founder, stop here.\nOtherwise ask the governors to admit you, then: tallystick run"),
-                    "validator",
-                    founder,
-                    "governor",
-                    governor);
+            String advice = isValidator && isGovernor
+                    ? "Your card is in it unchanged. Next: tallystick run"
+                    : "Your card is NOT in it, or was changed. If you are a founder, stop here.\n"
+                            + "Otherwise ask the governors to admit you, then: tallystick run";
+            return Reply.ok(summary(genesis) + advice)
+                    .with("validator", isValidator)
+                    .with("governor", isGovernor);
         }
     }
 
@@ -240,21 +248,14 @@ final class FoundingCommands {
                 OwnerOnlyFile.create(
                         exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
             }
-            Map<String, Object> all = object(
-                    "account",
-                    AccountCodec.idOf(key.publicKey()),
-                    "signer",
-                    key.publicKey(),
-                    "node",
-                    identity.nodeId(),
-                    "voting",
-                    identity.validatorKey().map(PrivateKey::publicKey).orElse(null));
-            return new Reply(
-                    Exit.OK,
-                    all.keySet().stream()
-                            .map(name -> String.format(Locale.ROOT, "%-8s%s\n", name, all.get(name)))
-                            .collect(Collectors.joining()),
-                    all);
+            Map<String, Object> keys = new LinkedHashMap<>();
+            keys.put("account", AccountCodec.idOf(key.publicKey()));
+            keys.put("signer", key.publicKey());
+            keys.put("node", identity.nodeId());
+            identity.validatorKey().ifPresent(voting -> keys.put("voting", voting.publicKey()));
+            StringBuilder text = new StringBuilder();
+            keys.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-8s%s\n", name, value)));
+            return new Reply(Exit.OK, text.toString(), keys);
         }
     }
 }

@@ -1,14 +1,13 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
-
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -39,7 +38,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Proposals and votes. */
+/** The commands {@code propose} and {@code vote}, with which a governor takes part in decisions. */
 final class GovernanceCommands {
     private GovernanceCommands() {}
 
@@ -62,6 +61,7 @@ final class GovernanceCommands {
                 "  epoch                              a new epoch, so a restored node votes"
             })
     static final class ProposeCalls implements Remote {
+        private static final long AT_ONCE = 0; // as the height of a release
         private static final String ADMIT_ON_PURPOSE = "move it on purpose with propose call members";
         private static final String SEAT_ON_PURPOSE = "give it a seat of this name with propose call governance";
 
@@ -90,12 +90,12 @@ final class GovernanceCommands {
                 throw Exit.REJECTED.because(
                         "it would revert: " + preview.obstacle().get());
             } else if (dryRun) {
-                return Reply.ok(preview.toString(), "preview", preview);
+                return Reply.ok(preview.toString()).with("preview", preview);
             }
             CallResult<Hash> result = signing.at(node)
                     .call(new GovernanceContract.Propose(proposal))
                     .join();
-            return standing(node, result.resultOrThrow(), preview, result);
+            return replyAfterVote(node, result.resultOrThrow(), preview, result);
         }
 
         private List<Call<?>> calls(RunningNode node) throws Exception {
@@ -106,17 +106,9 @@ final class GovernanceCommands {
                 return List.of(
                         ledger.state().codec(call.contract()).orElseThrow().call(call.encoded()));
             }
-            return switch (words.get(0) + " " + (words.size() - 1)) {
-                case "release 1" ->
-                    List.of(ledger.governance()
-                            .release(
-                                    node.contracts().stream()
-                                            .filter(contract ->
-                                                    contract.id().name().equals(words.get(1)))
-                                            .max(Comparator.comparingInt(Contract::version))
-                                            .orElseThrow(() -> Exit.CONTRACTS.because("no jar had " + words.get(1)
-                                                    + " when this node started; add it, and restart")),
-                                    0));
+            String changeAndArgumentCount = words.get(0) + " " + (words.size() - 1);
+            return switch (changeAndArgumentCount) {
+                case "release 1" -> List.of(ledger.governance().release(highestVersion(node, words.get(1)), AT_ONCE));
                 case "admit 1" -> admission(ledger, card());
                 case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(), ledger)));
                 case "replace 2" ->
@@ -134,10 +126,19 @@ final class GovernanceCommands {
                             node.governor(words.get(1)).account()));
                 case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
                 case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
+                // Every change ends the epoch, even one that sets the parameters that are in force.
                 case "epoch 0" ->
                     List.of(new Change.SetParameters(ledger.config().parameters()));
                 default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
             };
+        }
+
+        private static Contract<?> highestVersion(RunningNode node, String name) {
+            return node.contracts().stream()
+                    .filter(contract -> contract.id().name().equals(name))
+                    .max(Comparator.comparingInt(Contract::version))
+                    .orElseThrow(() -> Exit.CONTRACTS.because(
+                            "no jar had " + name + " when this node started; add it, and restart"));
         }
 
         /** A newcomer writes its own card, and the governors' admission would take any key from its organisation. */
@@ -206,12 +207,14 @@ final class GovernanceCommands {
             return Duration.parse("PT" + word);
         }
 
+        /** Reads the card that the last word names. */
         private MemberCard card() throws IOException {
             return MemberCard.read(program.file(words.get(words.size() - 1)));
         }
     }
 
-    private static Reply standing(RunningNode node, Hash id, Preview preview, CallResult<?> result) {
+    /** Says where a proposal stands after a call that has made it or voted on it; throws if that call failed. */
+    private static Reply replyAfterVote(RunningNode node, Hash id, Preview preview, CallResult<?> result) {
         result.resultOrThrow();
         boolean executed = result.events().contains(new GovernanceContract.Executed(id));
         GovernanceStatus status = node.governance();
@@ -220,12 +223,16 @@ final class GovernanceCommands {
                 : status.open().stream()
                         .filter(open -> open.id().equals(id))
                         .findFirst()
-                        .map(open -> approvals(open, status))
+                        .map(open -> progress(open, status))
                         .orElse("It is no longer open.");
-        return Reply.ok(preview + "\n" + state, "id", id, "executed", executed, "preview", preview);
+        return Reply.ok(preview + "\n" + state)
+                .with("id", id)
+                .with("executed", executed)
+                .with("preview", preview);
     }
 
-    private static String approvals(OpenProposal open, GovernanceStatus status) {
+    /** The votes on an open proposal, and the command that a governor would run next. */
+    private static String progress(OpenProposal open, GovernanceStatus status) {
         Governance governance = status.governance();
         String opposed = open.objections().isEmpty() ? "" : "Opposed by " + names(open.objections(), governance) + ". ";
         String next;
@@ -267,44 +274,50 @@ final class GovernanceCommands {
                 throw Exit.USAGE.because("give the id of the proposal; tallystick vote lists them");
             }
             GovernanceStatus status = node.governance();
+            List<OpenProposal> alive =
+                    status.open().stream().filter(node::isAlive).toList();
+            return id == null ? list(node, alive, status) : cast(node, alive);
+        }
+
+        private static Reply list(RunningNode node, List<OpenProposal> alive, GovernanceStatus status) {
             StringJoiner text = new StringJoiner("\n\n").setEmptyValue("There is no open proposal.");
-            List<Object> all = new ArrayList<>();
-            for (OpenProposal open : status.open()) {
-                if (!open.proposal()
-                        .isAlive(node.ledger().config().epoch(), node.ledger().now())) {
-                    continue;
-                }
-                Preview preview = node.ledger()
-                        .governance()
-                        .preview(open.proposal(), Locale.ENGLISH)
-                        .join();
+            List<Object> proposals = new ArrayList<>();
+            for (OpenProposal open : alive) {
+                Preview preview = preview(node, open);
+                String reason = SafeText.quote(open.proposal().reason());
+                text.add(preview + "\nReason: " + reason + "\n" + progress(open, status));
+                proposals.add(json(open, preview));
+            }
+            return Reply.ok(text.toString()).with("proposals", proposals);
+        }
+
+        private static Map<String, Object> json(OpenProposal open, Preview preview) {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("id", open.id());
+            json.put("reason", open.proposal().reason());
+            json.put("approvals", open.approvals());
+            json.put("objections", open.objections());
+            open.runsFrom().ifPresent(time -> json.put("runsFrom", time.toString()));
+            json.put("preview", preview);
+            return json;
+        }
+
+        private Reply cast(RunningNode node, List<OpenProposal> alive) {
+            for (OpenProposal open : alive) {
                 if (open.id().toHex().equals(id)) {
-                    return standing(
-                            node,
-                            open.id(),
-                            preview,
-                            signing.at(node).call(vote(open)).join());
+                    Preview preview = preview(node, open); // before the vote, which may carry the proposal out
+                    CallResult<Void> result = signing.at(node).call(vote(open)).join();
+                    return replyAfterVote(node, open.id(), preview, result);
                 }
-                text.add(preview + "\nReason: " + SafeText.quote(open.proposal().reason()) + "\n"
-                        + approvals(open, status));
-                all.add(object(
-                        "id",
-                        open.id(),
-                        "reason",
-                        open.proposal().reason(),
-                        "approvals",
-                        open.approvals(),
-                        "objections",
-                        open.objections(),
-                        "runsFrom",
-                        open.runsFrom().map(Instant::toString).orElse(null),
-                        "preview",
-                        preview));
             }
-            if (id != null) {
-                throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
-            }
-            return Reply.ok(text.toString(), "proposals", all);
+            throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
+        }
+
+        private static Preview preview(RunningNode node, OpenProposal open) {
+            return node.ledger()
+                    .governance()
+                    .preview(open.proposal(), Locale.ENGLISH)
+                    .join();
         }
 
         private Call<Void> vote(OpenProposal open) {

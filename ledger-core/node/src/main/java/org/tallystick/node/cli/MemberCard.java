@@ -1,10 +1,9 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.tallystick.codec.MalformedException;
@@ -22,34 +21,30 @@ record MemberCard(Validator validator, Governor governor) {
 
     static MemberCard read(Path file) throws IOException {
         try {
-            Map<String, JsonNode> in = JsonText.parse(Files.readAllBytes(file))
+            Map<String, JsonNode> fields = JsonText.parse(Files.readAllBytes(file))
                     .object(Set.of("name", "key", "node", "account", "recovery_key"));
-            String name = in.get("name").text();
+            String name = fields.get("name").text();
             return new MemberCard(
                     new Validator(
                             name,
-                            PublicKey.parse(in.get("key").text()),
-                            new NodeId(PublicKey.parse(in.get("node").text()))),
+                            PublicKey.parse(fields.get("key").text()),
+                            new NodeId(PublicKey.parse(fields.get("node").text()))),
                     new Governor(
                             name,
-                            AccountId.fromHex(in.get("account").text()),
-                            PublicKey.parse(in.get("recovery_key").text())));
+                            AccountId.fromHex(fields.get("account").text()),
+                            PublicKey.parse(fields.get("recovery_key").text())));
         } catch (MalformedException | IllegalArgumentException e) {
             throw Exit.USAGE.because(file + " is not a card of tallystick init: " + e.getMessage());
         }
     }
 
     Map<String, Object> json() {
-        return object(
-                "name",
-                validator.name(),
-                "key",
-                validator.key(),
-                "node",
-                validator.node(),
-                "account",
-                governor.account(),
-                "recovery_key",
-                governor.recoveryKey());
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("name", validator.name());
+        json.put("key", validator.key());
+        json.put("node", validator.node());
+        json.put("account", governor.account());
+        json.put("recovery_key", governor.recoveryKey());
+        return json;
     }
 }

@@ -31,7 +31,7 @@ final class PostgresSource extends PGSimpleDataSource {
         } finally {
             driver.setLevel(usual);
         }
-        source.currentPassword();
+        source.currentPassword(); // so that an unreadable password file ends the start
         return source;
     }
 

@@ -41,11 +41,13 @@ final class ProveCommand implements Remote {
             throw Exit.REJECTED.because("there is no proof: " + reason(result));
         }
         OwnerOnlyFile.create(file, made.proof().toBytes().toArray(), JdkProvider.random());
-        return Reply.ok(file + " has the proof. tallystick check-proof says what it proves.", "file", file);
+        return Reply.ok(file + " has the proof. tallystick check-proof says what it proves.")
+                .with("file", file);
     }
 
     private ProofRequest request(RunningNode node) throws MalformedException {
-        if (words.size() == 1 && words.get(0).matches("[0-9a-f]{64}")) {
+        boolean isTransactionId = words.size() == 1 && words.get(0).matches("[0-9a-f]{64}");
+        if (isTransactionId) {
             return ProofRequest.transaction(Hash.fromHex(words.get(0)));
         }
         ContractCommands.Typed query = ContractCommands.Typed.of(node, words, ContractSchema::queries);

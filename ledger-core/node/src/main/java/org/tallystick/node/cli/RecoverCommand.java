@@ -37,6 +37,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * The commands of a recovery: {@code recover} signs one at a running node, {@code cosign} signs without a node, and
+ * {@code accept} lets a node follow one. The signatures travel from governor to governor in a file.
+ */
 @Command(
         name = "recover",
         description = {
@@ -69,6 +73,7 @@ final class RecoverCommand implements Remote {
             return RecoveryCertificate.decode(Bytes.wrap(Files.readAllBytes(file)));
         }
 
+        /** Signs a statement and writes the signature into the file, which must be new or about the same statement. */
         RecoveryCertificate add(RecoveryStatement statement, NodeSettings settings)
                 throws IOException, MalformedException {
             Set<TransactionSignature> signatures = new HashSet<>(Files.exists(file) ? read().signatures() : List.of());
@@ -77,9 +82,10 @@ final class RecoverCommand implements Remote {
                         + statement.height() + "; nothing was signed");
             }
             PrivateKey signer = KeyFile.open(key, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
-            if (statement.config().governance().stream()
-                    .flatMap(all -> all.governors().stream())
-                    .noneMatch(governor -> governor.recoveryKey().equals(signer.publicKey()))) {
+            boolean isOfGovernor = statement.config().governance().stream()
+                    .flatMap(governance -> governance.governors().stream())
+                    .anyMatch(governor -> governor.recoveryKey().equals(signer.publicKey()));
+            if (!isOfGovernor) {
                 throw Exit.KEYS.because(key + " is not the recovery key of a present governor");
             }
             signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));
@@ -117,26 +123,21 @@ final class RecoverCommand implements Remote {
         public Reply run(Tallystick program) throws Exception {
             RecoveryStatement statement = given.read().statement();
             List<Validator> next = statement.config().validators().validators();
-            if (!next.stream()
-                    .map(Validator::name)
-                    .sorted()
-                    .toList()
-                    .equals(given.names.stream().sorted().toList())) {
+            List<String> inFile = next.stream().map(Validator::name).sorted().toList();
+            List<String> typed = given.names.stream().sorted().toList();
+            if (!inFile.equals(typed)) {
                 throw Exit.REJECTED.because(given.file + " names other validators; nothing was signed");
             }
             given.add(statement, program.settings());
             Hash id = statement.id(GenesisCodec.chainId(program.settings().genesis()));
-            return Reply.ok(
-                    "Signed recovery " + id
-                            + ".\nPass it on only if a governor whose node you trust was shown the same id."
-                            + "\nIt goes on after block " + statement.height() + " " + statement.block() + " with:"
-                            + describe(statement.config()),
-                    "id",
-                    id,
-                    "height",
-                    "" + statement.height(),
-                    "block",
-                    statement.block());
+            String text = "Signed recovery " + id
+                    + ".\nPass it on only if a governor whose node you trust was shown the same id."
+                    + "\nIt goes on after block " + statement.height() + " " + statement.block() + " with:"
+                    + describe(statement.config());
+            return Reply.ok(text)
+                    .with("id", id)
+                    .with("height", Long.toString(statement.height()))
+                    .with("block", statement.block());
         }
     }
 
@@ -154,13 +155,12 @@ final class RecoverCommand implements Remote {
             node.ledger().governance().acceptRecovery(accepted);
             if (node.ledger().health() instanceof Health.Stalled stalled
                     && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
-                return Reply.ok(
-                        "Accepted. But a peer offers another one, which this node does not follow: "
-                                + pending.recovery().describe() + ".",
-                        "id",
-                        accepted);
+                return Reply.ok("Accepted. But a peer offers another one, which this node does not follow: "
+                                + pending.recovery().describe() + ".")
+                        .with("id", accepted);
             }
-            return Reply.ok("Accepted. The node follows as soon as a peer offers this recovery.", "id", accepted);
+            return Reply.ok("Accepted. The node follows as soon as a peer offers this recovery.")
+                    .with("id", accepted);
         }
     }
 
@@ -175,33 +175,29 @@ final class RecoverCommand implements Remote {
                 .governance()
                 .orElseThrow();
         BlockRef head = ledger.head();
-        LedgerConfig next = ledger.config()
-                .next(given.names.stream()
-                        .map(node::validator)
-                        .sorted(Comparator.comparing(Validator::key))
-                        .toList());
-        RecoveryStatement statement = new RecoveryStatement(
-                head.height(), head.hash(), head.timestamp().toEpochMilli() + 1, next.with(remainingGovernors(node)));
+        List<Validator> staying = given.names.stream()
+                .map(node::validator)
+                .sorted(Comparator.comparing(Validator::key))
+                .toList();
+        LedgerConfig next = ledger.config().next(staying).with(remainingGovernors(node));
+        // Order and time depend on nothing local, as all governors must sign the same bytes.
+        long timestamp = head.timestamp().toEpochMilli() + 1;
+        RecoveryStatement statement = new RecoveryStatement(head.height(), head.hash(), timestamp, next);
         RecoveryCertificate certificate = given.add(statement, node.settings());
         Hash id = statement.id(ledger.chainId());
         int missing = inForce.recoveryThreshold() - certificate.signatures().size();
         if (missing > 0) {
-            return Reply.ok(
-                    "Signed recovery " + id + " for block " + head.height() + ". Pass " + given.file
-                            + " on; signatures missing: " + missing + ".",
-                    "id",
-                    id,
-                    "missing",
-                    missing);
-        } else if (ledger.governance().recover(certificate).join() instanceof RecoveryResult.Rejected why) {
+            String text = "Signed recovery " + id + " for block " + head.height() + ". Pass " + given.file
+                    + " on; signatures missing: " + missing + ".";
+            return Reply.ok(text).with("id", id).with("missing", missing);
+        }
+        RecoveryResult result = ledger.governance().recover(certificate).join();
+        if (result instanceof RecoveryResult.Rejected why) {
             throw Exit.REJECTED.because(why.reason());
         }
-        return Reply.ok(
-                "The ledger goes on after block " + head.height() + ". At every other node: tallystick accept " + id,
-                "id",
-                id,
-                "missing",
-                0);
+        String text =
+                "The ledger goes on after block " + head.height() + ". At every other node: tallystick accept " + id;
+        return Reply.ok(text).with("id", id).with("missing", 0);
     }
 
     private Governance remainingGovernors(RunningNode node) {

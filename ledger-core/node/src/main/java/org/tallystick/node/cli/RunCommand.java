@@ -31,9 +31,16 @@ import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.projection.SqlProjection;
 import picocli.CommandLine.Command;
 
+/** Opens the node, and answers the commands of other processes until a signal or a fatal fault ends it. */
 @Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
 final class RunCommand implements Local {
-    private Instant announcedUntil = Instant.MIN;
+    private static final long FIRST_CHECK_SECONDS = 1;
+    private static final long CHECK_INTERVAL_SECONDS = 2;
+    private static final Duration READINESS_VALIDITY = Duration.ofMinutes(10);
+    private static final Duration READINESS_RETRY = Duration.ofSeconds(20);
+    private static final Duration READINESS_RENEWAL = Duration.ofMinutes(5);
+
+    private Instant nextAnnouncement = Instant.MIN;
 
     @Override
     public Reply run(Tallystick program) throws Exception {
@@ -42,10 +49,10 @@ final class RunCommand implements Local {
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
         NodeSettings settings = program.settingsAsOwner();
         List<Contract<?>> contracts = ContractJars.load(settings);
-        AtomicReference<String> told = new AtomicReference<>();
+        AtomicReference<String> lastLogged = new AtomicReference<>();
         LedgerBuilder builder = settings.builder(contracts).onHealthChange(health -> {
             String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news
-            if (!kind.equals(told.getAndSet(kind))) {
+            if (!kind.equals(lastLogged.getAndSet(kind))) {
                 log.info("{}", health.describe());
             }
             if (health instanceof Health.Failed && health.needsRestart()) { // which is up to the service manager
@@ -61,21 +68,25 @@ final class RunCommand implements Local {
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings, contracts);
-            timer.scheduleWithFixedDelay(() -> announceReadiness(node, log), 1, 2, TimeUnit.SECONDS);
-            timer.scheduleWithFixedDelay(new DelayedDecisions(node, log), 1, 2, TimeUnit.SECONDS);
-            Optional<URI> page = ledger.service(HttpGateway.class).map(HttpGateway::uri);
-            program.say(Reply.ok(
-                    "The node listens on " + ledger.operations().listenAddress() + "."
-                            + page.map(uri -> " Its page: " + uri).orElse(""),
-                    "listen",
-                    ledger.operations().listenAddress(),
-                    "page",
-                    page.orElse(null)));
+            timer.scheduleWithFixedDelay(
+                    () -> announceReadiness(node, log), FIRST_CHECK_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+            timer.scheduleWithFixedDelay(
+                    new DelayedDecisions(node, log), FIRST_CHECK_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
+            program.say(startedReply(ledger));
             ControlSocket.serve(control, node);
             return end.join();
         } finally {
             timer.shutdownNow();
         }
+    }
+
+    private static Reply startedReply(Ledger ledger) {
+        Optional<URI> page = ledger.service(HttpGateway.class).map(HttpGateway::uri);
+        String text = "The node listens on " + ledger.operations().listenAddress() + "."
+                + page.map(uri -> " Its page: " + uri).orElse("");
+        return Reply.ok(text)
+                .with("listen", ledger.operations().listenAddress())
+                .with("page", page.orElse(null));
     }
 
     private static void close(ServerSocketChannel control, Logger log) {
@@ -99,36 +110,38 @@ final class RunCommand implements Local {
         try {
             if (ledger.genesis().governance().isEmpty()
                     || !ledger.health().isRunning()
-                    || ledger.now().isBefore(announcedUntil)) {
+                    || ledger.now().isBefore(nextAnnouncement)) {
                 return;
             }
-            Optional<Readiness> ready = ledger.governance().readiness(Duration.ofMinutes(10));
+            Optional<Readiness> ready = ledger.governance().readiness(READINESS_VALIDITY);
             if (ready.isPresent() && isAwaited(node, ready.get().key())) {
-                announcedUntil = ledger.now().plusSeconds(20);
+                nextAnnouncement = ledger.now().plus(READINESS_RETRY); // stays if the call fails
                 node.settings()
                         .client(ledger)
                         .call(new GovernanceContract.Ready(ready.get()))
                         .join()
                         .resultOrThrow();
-                announcedUntil = ledger.now().plusSeconds(300);
+                nextAnnouncement = ledger.now().plus(READINESS_RENEWAL);
             }
         } catch (RuntimeException | OutOfMemoryError e) { // else the timer would not try again
             log.warn("this node cannot state that it is ready to validate: {}", e.getMessage());
         }
     }
 
+    /** Whether an approved proposal makes a key that of a validator. */
     private static boolean isAwaited(RunningNode node, PublicKey key) {
         GovernanceStatus status = node.governance();
         return status.open().stream()
-                .filter(open -> open.isApproved(status.governance())
-                        && open.proposal()
-                                .isAlive(
-                                        node.ledger().config().epoch(),
-                                        node.ledger().now()))
+                .filter(open -> open.isApproved(status.governance()) && node.isAlive(open))
                 .flatMap(open -> open.proposal().changes().stream())
-                .anyMatch(change -> (change instanceof Change.AddValidator add
-                                && add.validator().key().equals(key))
-                        || (change instanceof Change.ReplaceValidator replace
-                                && replace.by().key().equals(key)));
+                .anyMatch(change -> givesSeatTo(change, key));
+    }
+
+    private static boolean givesSeatTo(Change change, PublicKey key) {
+        if (change instanceof Change.AddValidator add) {
+            return add.validator().key().equals(key);
+        }
+        return change instanceof Change.ReplaceValidator replace
+                && replace.by().key().equals(key);
     }
 }

@@ -10,6 +10,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Outcome;
@@ -19,25 +20,24 @@ import org.tallystick.node.Setting;
 import org.tallystick.schema.SchemaDecoder;
 import picocli.CommandLine.Option;
 
-/** What commands in a node's process work with. */
+/** The node as commands in its process see it. A look-up by name throws a failure that lists the possible names. */
 record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contracts) {
     /** The options that say who signs. */
     static final class Signing {
         @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
         private Path key;
 
+        /** The client that signs at a node; throws if calls cannot become final there now. */
         AccountClient at(RunningNode node) {
             Health health = node.ledger().health();
             if (!health.isRunning()) {
                 throw Exit.NOT_READY.because("nothing was sent. " + health.describe());
             }
-            return key == null
-                    ? node.settings().client(node.ledger())
-                    : node.ledger()
-                            .account(KeyFile.open(
-                                    key,
-                                    NodeSettings.ACCOUNT_KEY,
-                                    node.settings().secret(Setting.PASSPHRASE_FILE)));
+            if (key == null) {
+                return node.settings().client(node.ledger());
+            }
+            char[] passphrase = node.settings().secret(Setting.PASSPHRASE_FILE);
+            return node.ledger().account(KeyFile.open(key, NodeSettings.ACCOUNT_KEY, passphrase));
         }
     }
 
@@ -52,6 +52,11 @@ record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contr
                 .status()
                 .join()
                 .orElseThrow(() -> Exit.USAGE.because("this ledger has no governors"));
+    }
+
+    /** Whether a proposal is of the present epoch, and its time is not over. */
+    boolean isAlive(OpenProposal open) {
+        return open.proposal().isAlive(ledger.config().epoch(), ledger.now());
     }
 
     Governor governor(String name) {

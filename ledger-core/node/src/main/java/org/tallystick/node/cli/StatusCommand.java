@@ -1,7 +1,5 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,6 +14,7 @@ import org.tallystick.node.cli.Tallystick.Reply;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+/** Reports the node's health; scripts and probes read the verdict from the exit code. */
 @Command(name = "status", description = "Say whether the ledger works here, and if not, what to do.")
 final class StatusCommand implements Remote {
     /** Validators learn of one another from messages that come once a second, so some are missed at first. */
@@ -42,7 +41,8 @@ final class StatusCommand implements Remote {
             Health health = ledger.health();
             if (health instanceof Health.Running running) {
                 boolean isEarly = System.nanoTime() - runningSince < INTRODUCTIONS.toNanos();
-                if (!catchesUp(running) && !(isEarly && missesValidators(running))) {
+                boolean mayImprove = catchesUp(running) || (isEarly && missesValidators(running));
+                if (!mayImprove) {
                     return;
                 }
             } else if (health.isLive()) {
@@ -73,8 +73,8 @@ final class StatusCommand implements Remote {
         if (!(health instanceof Health.Running running)) {
             return Exit.NOT_READY;
         }
-        int harmless = databaseAdvanced && catchesUp(running) ? 1 : 0;
-        return running.warnings().size() > harmless ? Exit.ATTENTION : Exit.OK;
+        int harmlessWarnings = databaseAdvanced && catchesUp(running) ? 1 : 0;
+        return running.warnings().size() > harmlessWarnings ? Exit.ATTENTION : Exit.OK;
     }
 
     @Override
@@ -91,31 +91,24 @@ final class StatusCommand implements Remote {
         ledger.state()
                 .schemas()
                 .forEach((name, decoder) -> versions.put(name, decoder.schema().version()));
-        String text = health.describe() + "\nLedger:     " + ledger.chainId() + "\nLast block: "
-                + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch() + "\nValidators: "
-                + line(validators) + "\nContracts:  " + line(versions);
-        return new Reply(
-                verdict(health, projectedHeight(now) > projectedBefore),
-                text,
-                object(
-                        "state",
-                        health.code(),
-                        "detail",
-                        health.describe(),
-                        "id",
-                        ledger.chainId(),
-                        "height",
-                        "" + now.head().height(),
-                        "block",
-                        now.head().hash(),
-                        "epoch",
-                        "" + now.epoch(),
-                        "peers",
-                        now.peers(),
-                        "validators",
-                        validators,
-                        "contracts",
-                        versions));
+        String text = String.join(
+                "\n",
+                health.describe(),
+                "Ledger:     " + ledger.chainId(),
+                "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch(),
+                "Validators: " + line(validators),
+                "Contracts:  " + line(versions));
+        boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
+        return Reply.of(verdict(health, databaseAdvanced), text)
+                .with("state", health.code())
+                .with("detail", health.describe())
+                .with("id", ledger.chainId())
+                .with("height", Long.toString(now.head().height()))
+                .with("block", now.head().hash())
+                .with("epoch", Long.toString(now.epoch()))
+                .with("peers", now.peers())
+                .with("validators", validators)
+                .with("contracts", versions);
     }
 
     private static String line(Map<String, Object> all) {

@@ -1,7 +1,5 @@
 package org.tallystick.node.cli;
 
-import static org.tallystick.internal.codec.JsonText.object;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -46,7 +44,8 @@ final class StoreCommands {
                 throw new FileAlreadyExistsException(file.toString());
             }
             long height = node.ledger().operations().backup(file).join().height();
-            return Reply.ok(file + " has the ledger up to block " + height + ".", "height", "" + height);
+            return Reply.ok(file + " has the ledger up to block " + height + ".")
+                    .with("height", Long.toString(height));
         }
     }
 
@@ -61,18 +60,14 @@ final class StoreCommands {
         public Reply run(RunningNode node) throws IOException {
             Checkpoint checkpoint = node.ledger().governance().checkpoint();
             OwnerOnlyFile.create(file, checkpoint.toBytes().toArray(), JdkProvider.random());
-            return Reply.ok(
-                    file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
-                            + checkpoint.config().epoch() + ".\nTell its users its id in another way: "
-                            + checkpoint.id(),
-                    "id",
-                    checkpoint.id(),
-                    "height",
-                    "" + checkpoint.height(),
-                    "epoch",
-                    "" + checkpoint.config().epoch(),
-                    "block",
-                    checkpoint.block());
+            String text = file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
+                    + checkpoint.config().epoch() + ".\nTell its users its id in another way: "
+                    + checkpoint.id();
+            return Reply.ok(text)
+                    .with("id", checkpoint.id())
+                    .with("height", Long.toString(checkpoint.height()))
+                    .with("epoch", Long.toString(checkpoint.config().epoch()))
+                    .with("block", checkpoint.block());
         }
     }
 
@@ -99,14 +94,12 @@ final class StoreCommands {
                 if (lock.tryLock() == null) {
                     throw Exit.IN_USE.because("another process restores " + store);
                 }
-                Path draft =
-                        Files.exists(store) ? store.resolve("restoring") : settings.file("restoring"); // on its volume
+                // An existing directory may be a mount point, and the draft must be on its volume to be moved there.
+                Path draft = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
                 restoreWhole(draft, store, genesis);
             }
-            return Reply.ok(
-                    "Restored. Next: tallystick run\nA validator votes again after: tallystick propose epoch",
-                    "store",
-                    store);
+            return Reply.ok("Restored. Next: tallystick run\nA validator votes again after: tallystick propose epoch")
+                    .with("store", store);
         }
 
         /** Works in a draft directory, so that a bad backup or a signal leaves no store. */
@@ -168,12 +161,12 @@ final class StoreCommands {
         }
     }
 
-    private static Reply findings(String done, List<StoreReport.Finding> left, long more) {
-        long count = left.size() + more;
-        return new Reply(
-                count == 0 ? Exit.OK : Exit.DAMAGED,
-                done + " Damaged: " + count + "."
-                        + left.stream().map(finding -> "\n  " + finding).collect(Collectors.joining()),
-                object("damaged", count, "findings", left));
+    /** The reply that lists damage; {@code unlisted} counts the findings beyond those in the list. */
+    private static Reply findings(String done, List<StoreReport.Finding> listed, long unlisted) {
+        long count = listed.size() + unlisted;
+        String lines = listed.stream().map(finding -> "\n  " + finding).collect(Collectors.joining());
+        return Reply.of(count == 0 ? Exit.OK : Exit.DAMAGED, done + " Damaged: " + count + "." + lines)
+                .with("damaged", count)
+                .with("findings", listed);
     }
 }

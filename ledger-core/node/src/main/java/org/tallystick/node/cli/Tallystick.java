@@ -69,7 +69,7 @@ import picocli.CommandLine.ScopeType;
         })
 public final class Tallystick {
     static final String FILE = "tallystick.properties";
-    private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
+    private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     @Option(
             names = {"-d", "--directory"},
@@ -92,8 +92,10 @@ public final class Tallystick {
     private final Map<String, String> environment;
     private final PrintWriter out;
     private final PrintWriter err;
-    private final Optional<RunningNode> node;
-    private Consumer<Runnable> process = stop -> {};
+    private final Optional<RunningNode> node; // present if the command came through the control socket
+
+    /** Takes over the output and the signals of the process. Only {@link #main} sets it: a host keeps its own. */
+    private Consumer<Runnable> becomeNodeProcess = stop -> {};
 
     /** A command that runs where it was typed. */
     interface Local {
@@ -112,8 +114,22 @@ public final class Tallystick {
 
     /** What a command says to people and to programs. */
     record Reply(Exit exit, String text, Map<String, Object> json) {
-        static Reply ok(String text, Object... namesAndValues) {
-            return new Reply(Exit.OK, text, object(namesAndValues));
+        static Reply of(Exit exit, String text) {
+            return new Reply(exit, text, Map.of());
+        }
+
+        static Reply ok(String text) {
+            return of(Exit.OK, text);
+        }
+
+        /** The same with a further member of the JSON object; unchanged if the value is null. */
+        Reply with(String name, Object value) {
+            if (value == null) {
+                return this;
+            }
+            Map<String, Object> members = new LinkedHashMap<>(json);
+            members.put(name, value);
+            return new Reply(exit, text, members);
         }
     }
 
@@ -137,15 +153,15 @@ public final class Tallystick {
                 new OutputStreamWriter(out, StandardCharsets.UTF_8),
                 new OutputStreamWriter(err, StandardCharsets.UTF_8),
                 Optional.empty());
-        program.process = stop -> {
+        program.becomeNodeProcess = stop -> {
             out.detach();
             err.detach();
             Signals.ignoreHangUps();
             Signals.onStop(stop);
         };
         int code = program.execute(words);
-        out.drain(LAST_OUTPUT);
-        err.drain(LAST_OUTPUT);
+        out.drain(OUTPUT_DRAIN_TIMEOUT);
+        err.drain(OUTPUT_DRAIN_TIMEOUT);
         System.exit(code);
     }
 
@@ -161,7 +177,7 @@ public final class Tallystick {
 
     /** Makes this process that of a node: no reader of its output can block it, and only a signal to stop ends it. */
     void serveUntil(Runnable stop) {
-        process.accept(stop);
+        becomeNodeProcess.accept(stop);
     }
 
     /** Runs a command line, and returns its exit code. */
@@ -174,8 +190,8 @@ public final class Tallystick {
         return code;
     }
 
-    private int dispatch(String[] words) {
-        CommandLine line = new CommandLine(this)
+    private CommandLine parser() {
+        CommandLine parser = new CommandLine(this)
                 .registerConverter(Path.class, files::resolve)
                 .registerConverter(Hash.class, Hash::fromHex)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -183,33 +199,19 @@ public final class Tallystick {
                 .setOut(out)
                 .setErr(err);
         Map<String, String> codes = new LinkedHashMap<>();
-        Stream.of(Exit.values())
-                .forEach(exit -> codes.put(String.format(Locale.ROOT, "%2d", exit.ordinal()), exit.meaning));
-        line.getCommandSpec().usageMessage().exitCodeList(codes);
+        for (Exit exit : Exit.values()) {
+            codes.put(String.format(Locale.ROOT, "%2d", exit.ordinal()), exit.meaning);
+        }
+        parser.getCommandSpec().usageMessage().exitCodeList(codes);
+        return parser;
+    }
 
+    /** Runs a command line; turns whatever it throws into a message and an exit code. */
+    private int dispatch(String[] words) {
+        CommandLine parser = parser();
         try {
             requireIntact(words);
-            CommandLine.ParseResult parsed = line.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
-            Object command =
-                    parsed.hasSubcommand() ? parsed.subcommand().commandSpec().userObject() : null;
-            if (command instanceof CheckProofCommand
-                    && (parsed.isUsageHelpRequested() || parsed.subcommand().isUsageHelpRequested())) {
-                CheckProofCommand.requireHelpAlone(List.of(words));
-            }
-            if (CommandLine.printHelpIfRequested(parsed)) {
-                return 0;
-            }
-            if (command instanceof CheckProofCommand check && node.isEmpty()) {
-                return check.run(this);
-            }
-            if (command instanceof Remote remote) {
-                return node.isPresent()
-                        ? say(remote.run(node.get()))
-                        : ControlSocket.send(settings(), remote.patience(), files, List.of(words), out, err);
-            }
-            return command instanceof Local local && node.isEmpty()
-                    ? say(local.run(this))
-                    : line.getExecutionStrategy().execute(parsed);
+            return parseAndRun(parser, words);
         } catch (CommandLine.ParameterException e) {
             if (e.getCause() instanceof Exit.CommandFailure ofFile) {
                 return fail(ofFile);
@@ -222,6 +224,33 @@ public final class Tallystick {
             out.flush();
             err.flush();
         }
+    }
+
+    private int parseAndRun(CommandLine parser, String[] words) throws Exception {
+        CommandLine.ParseResult parsed = parser.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
+        Object command =
+                parsed.hasSubcommand() ? parsed.subcommand().commandSpec().userObject() : null;
+        if (command instanceof CheckProofCommand && asksForHelp(parsed)) {
+            CheckProofCommand.requireHelpAlone(List.of(words));
+        }
+        if (CommandLine.printHelpIfRequested(parsed)) {
+            return Exit.OK.ordinal();
+        }
+        boolean isInNode = node.isPresent();
+        if (command instanceof Remote remote) {
+            return isInNode
+                    ? say(remote.run(node.get()))
+                    : ControlSocket.send(settings(), remote.patience(), files, List.of(words), out, err);
+        } else if (command instanceof Local local && !isInNode) {
+            return say(local.run(this));
+        } else if (command instanceof CheckProofCommand check && !isInNode) {
+            return check.run(this);
+        }
+        return parser.getExecutionStrategy().execute(parsed); // nothing can run here; picocli reports that
+    }
+
+    private static boolean asksForHelp(CommandLine.ParseResult parsed) {
+        return parsed.isUsageHelpRequested() || parsed.subcommand().isUsageHelpRequested();
     }
 
     private void requireIntact(String[] words) {
@@ -240,6 +269,7 @@ public final class Tallystick {
         return files.resolve(word);
     }
 
+    /** Prints a reply, and returns its exit code. */
     int say(Reply reply) {
         print(reply.text(), reply.json());
         return reply.exit().ordinal();
@@ -261,31 +291,25 @@ public final class Tallystick {
 
     private int fail(Exit.CommandFailure failure) {
         err.println("tallystick: " + SafeText.lines(failure.getMessage()));
-        return json
-                ? say(new Reply(failure.exit, "", object("error", failure.exit, "detail", failure.getMessage())))
-                : failure.exit.ordinal();
+        if (json) {
+            print("", object("error", failure.exit, "detail", failure.getMessage()));
+        }
+        return failure.exit.ordinal();
     }
 
-    /** The file in the node's directory, and over it the environment. */
+    /** Reads the settings from the file in the node's directory; a variable of the environment overrides the file. */
     NodeSettings settings() throws IOException {
         Path home = directory != null
                 ? directory
                 : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
-        Properties file = new Properties();
-        try {
-            file.load(new StringReader(Files.readString(home.resolve(FILE)).replaceFirst("^\\uFEFF", "")));
-        } catch (NoSuchFileException e) {
-            // Without a file, the environment and the presets are enough. A link shows that there should be one.
-            if (Files.isSymbolicLink(home.resolve(FILE))) {
-                throw Exit.USAGE.because(home.resolve(FILE) + " is a link to a file that does not exist");
-            }
-        } catch (CharacterCodingException e) {
-            throw Exit.USAGE.because(home.resolve(FILE) + " is not valid UTF-8; convert it, as with iconv");
-        }
+        Properties file = readProperties(home.resolve(FILE));
         Map<Setting, String> given = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {
-            Optional.ofNullable(environment.getOrDefault("TALLYSTICK_" + setting, (String) file.remove(setting.key())))
-                    .ifPresent(value -> given.put(setting, value));
+            String inFile = (String) file.remove(setting.key()); // what remains is unknown
+            String value = environment.getOrDefault("TALLYSTICK_" + setting, inFile);
+            if (value != null) {
+                given.put(setting, value);
+            }
         }
         if (!file.isEmpty()) {
             throw SettingException.unknown(
@@ -294,6 +318,22 @@ public final class Tallystick {
         }
         given.put(Setting.DIRECTORY, home.toString());
         return new NodeSettings("the setting ", given);
+    }
+
+    private static Properties readProperties(Path file) throws IOException {
+        Properties properties = new Properties();
+        try {
+            String withoutByteOrderMark = Files.readString(file).replaceFirst("^\\uFEFF", "");
+            properties.load(new StringReader(withoutByteOrderMark));
+        } catch (NoSuchFileException e) {
+            // Without a file, the environment and the presets are enough. A link shows that there should be one.
+            if (Files.isSymbolicLink(file)) {
+                throw Exit.USAGE.because(file + " is a link to a file that does not exist");
+            }
+        } catch (CharacterCodingException e) {
+            throw Exit.USAGE.because(file + " is not valid UTF-8; convert it, as with iconv");
+        }
+        return properties;
     }
 
     /** The settings for a command that writes into the node's directory. Files that root made there would lock the node out. */
@@ -326,7 +366,7 @@ public final class Tallystick {
         @Override
         public Reply run(Tallystick program) {
             String script = AutoComplete.bash("tallystick", new CommandLine(program));
-            return Reply.ok(script, "script", script);
+            return Reply.ok(script).with("script", script);
         }
     }
 }
