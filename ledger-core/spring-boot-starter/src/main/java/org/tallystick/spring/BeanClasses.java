@@ -9,16 +9,19 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 
-/** Notes the classes of beans before they are wrapped, and of what factory beans make. An interface can hide their listeners. */
+/**
+ * Records the real classes of beans, so that {@link LedgerListeners} finds listeners that an interface or a wrapper
+ * hides. It keeps the class of each bean before it is wrapped, and the class of what each factory bean makes.
+ */
 final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
     private final Set<String> factories = ConcurrentHashMap.newKeySet();
-    private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
-    private final Map<String, Class<?>> unwrapped = new ConcurrentHashMap<>();
+    private final Map<String, Class<?>> productClasses = new ConcurrentHashMap<>();
+    private final Map<String, Class<?>> unwrappedClasses = new ConcurrentHashMap<>();
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
         if (name != null) {
-            unwrapped.put(name, bean.getClass());
+            unwrappedClasses.put(name, bean.getClass());
         }
         return bean;
     }
@@ -31,7 +34,7 @@ final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
         if (bean instanceof FactoryBean) {
             factories.add(name);
         } else if (factories.contains(name)) {
-            classes.put(name, AopProxyUtils.ultimateTargetClass(bean));
+            productClasses.put(name, AopProxyUtils.ultimateTargetClass(bean));
         }
         return bean;
     }
@@ -43,11 +46,11 @@ final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
 
     /** The class that a bean had before any wrapper; empty until it is created. */
     Optional<Class<?>> unwrappedClassOf(String name) {
-        return Optional.ofNullable(unwrapped.get(name));
+        return Optional.ofNullable(unwrappedClasses.get(name));
     }
 
     /** Empty unless the bean with a name is a factory that has made its product. */
     Optional<Class<?>> productClassOf(String name) {
-        return Optional.ofNullable(classes.get(name));
+        return Optional.ofNullable(productClasses.get(name));
     }
 }

@@ -58,11 +58,15 @@ final class JdbcListenerPositions implements ListenerPositions {
                 .map(found -> new JdbcListenerPositions(found, managerOf(found, beans), chain));
     }
 
-    /** A manager of another resource would not roll a position back. One for JPA goes first, as it also serves JDBC. */
+    /**
+     * The host's transaction manager for a data source, or else a new one. A manager of another resource would not roll
+     * a position back. One for JPA is preferred, as it serves JDBC too.
+     */
     private static PlatformTransactionManager managerOf(DataSource database, BeanFactory beans) {
         return beans.getBeanProvider(PlatformTransactionManager.class).stream()
                 .filter(manager -> HostBeans.dataSourceOf(manager).equals(Optional.of(database)))
-                .min(Comparator.comparing(manager -> manager instanceof DataSourceTransactionManager))
+                .min(Comparator.comparing(
+                        manager -> manager instanceof DataSourceTransactionManager)) // false sorts first
                 .orElseGet(() -> new DataSourceTransactionManager(database));
     }
 
@@ -70,15 +74,7 @@ final class JdbcListenerPositions implements ListenerPositions {
     public Cursor load(String listener, Cursor first) {
         createTable();
         try {
-            return transactions.execute(status -> lock(listener).orElseGet(() -> {
-                sql.update(
-                        "insert into listener_positions (chain_id, listener, block_height, event_index, block_time_ms)"
-                                + " values (?, ?, ?, 0, 0)",
-                        chain,
-                        listener,
-                        first.handled().height());
-                return first;
-            }));
+            return transactions.execute(status -> lock(listener).orElseGet(() -> insert(listener, first)));
         } catch (BadSqlGrammarException e) {
             synchronized (this) {
                 hasTable = false; // a restore may have taken it
@@ -87,13 +83,25 @@ final class JdbcListenerPositions implements ListenerPositions {
         }
     }
 
+    private Cursor insert(String listener, Cursor first) {
+        sql.update(
+                "insert into listener_positions (chain_id, listener, block_height, event_index, block_time_ms)"
+                        + " values (?, ?, ?, 0, 0)",
+                chain,
+                listener,
+                first.handled().height());
+        return first;
+    }
+
     private synchronized void createTable() {
         if (hasTable) {
             return;
         }
         try {
             transactions.executeWithoutResult(status -> sql.execute("select 1 from listener_positions where 1 = 0"));
-        } catch (BadSqlGrammarException e) { // only now, as the user may lack the right
+        } catch (
+                BadSqlGrammarException
+                        e) { // created only when missing, as the user may lack the right to create tables
             transactions.executeWithoutResult(status -> sql.execute(CREATE));
         }
         hasTable = true;
@@ -101,35 +109,41 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     @Override
     public boolean advance(String listener, Cursor from, Cursor next, Runnable work) {
+        Runnable guarded = needSavepoints.contains(listener) ? () -> withSavepoints(work) : work;
         try {
-            return attempt(listener, from, next, needSavepoints.contains(listener) ? () -> withSavepoints(work) : work);
+            return attempt(listener, from, next, guarded);
         } catch (RuntimeException e) {
             if (!wasAborted(e)) {
                 throw e;
             } else if (needSavepoints.add(listener)) {
-                return advance(listener, from, next, work);
+                return advance(listener, from, next, work); // once more, now with savepoints
             }
             throw new ListenerException("it went on after a failed statement, which has ended its transaction");
         }
     }
 
     private boolean attempt(String listener, Cursor from, Cursor next, Runnable work) {
-        return Boolean.TRUE.equals(transactions.execute(status -> {
-            if (!lock(listener).map(Cursor::handled).equals(Optional.of(from.handled()))) {
+        Boolean advanced = transactions.execute(status -> {
+            Optional<Position> stored = lock(listener).map(Cursor::handled);
+            if (!stored.equals(Optional.of(from.handled()))) {
                 return false;
             }
             work.run();
-            save(
-                    listener,
-                    next); // last, since it fails in an aborted transaction, which a commit ends without an error
+            // Saving comes last because it fails if the work has aborted the transaction. A commit would not report
+            // that.
+            save(listener, next);
             return true;
-        }));
+        });
+        return Boolean.TRUE.equals(advanced);
     }
 
     private static boolean wasAborted(Throwable fault) {
-        return fault != null
-                && ((fault instanceof SQLException sql && ABORTED.equals(sql.getSQLState()))
-                        || wasAborted(fault.getCause()));
+        for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException failure && ABORTED.equals(failure.getSQLState())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Makes a failed statement undo only itself, as in other databases. Savepoints cost, so only listeners that need them get them. */
@@ -145,6 +159,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         return Optional.ofNullable(TransactionSynchronizationManager.getResource(database));
     }
 
+    /** Reads the cursor of a listener, and locks its row until the transaction ends. */
     private Optional<Cursor> lock(String listener) {
         if (transaction().isEmpty()) {
             throw new ListenerException(
@@ -162,14 +177,17 @@ final class JdbcListenerPositions implements ListenerPositions {
     }
 
     private static Cursor read(ResultSet row) throws SQLException {
-        Optional<Hash> block = Optional.ofNullable(row.getString(3)).map(Hash::fromHex);
+        long height = row.getLong("block_height");
+        Optional<Hash> block = hashIn(row, "block_hash");
         Position handled =
-                block.isEmpty() ? Position.startOf(row.getLong(1)) : new Position(row.getLong(1), row.getInt(2), block);
-        long scannedHeight = row.getLong(5);
-        return new Cursor(
-                handled,
-                Instant.ofEpochMilli(row.getLong(4)),
-                Optional.ofNullable(row.getString(6)).map(hash -> Position.after(scannedHeight, Hash.fromHex(hash))));
+                block.isEmpty() ? Position.startOf(height) : new Position(height, row.getInt("event_index"), block);
+        long scannedHeight = row.getLong("scanned_height");
+        Optional<Position> scanned = hashIn(row, "scanned_hash").map(hash -> Position.after(scannedHeight, hash));
+        return new Cursor(handled, Instant.ofEpochMilli(row.getLong("block_time_ms")), scanned);
+    }
+
+    private static Optional<Hash> hashIn(ResultSet row, String column) throws SQLException {
+        return Optional.ofNullable(row.getString(column)).map(Hash::fromHex);
     }
 
     private void save(String listener, Cursor cursor) {

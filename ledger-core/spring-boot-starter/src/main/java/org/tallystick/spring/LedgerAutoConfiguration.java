@@ -50,11 +50,10 @@ public final class LedgerAutoConfiguration {
         List<Setting> all = Stream.of(Setting.values())
                 .filter(setting -> !setting.isOfProgram())
                 .toList();
-        requireKnown(
-                environment,
-                Stream.concat(all.stream().map(Setting::key), Stream.of("enabled"))
-                        .map(PREFIX::concat)
-                        .toList());
+        List<String> known = Stream.concat(all.stream().map(Setting::key), Stream.of("enabled"))
+                .map(PREFIX::concat)
+                .toList();
+        rejectUnknownProperties(environment, known);
         Map<Setting, String> given = new EnumMap<>(Setting.class);
         Binder binder = Binder.get(environment);
         for (Setting setting : all) {
@@ -64,20 +63,22 @@ public final class LedgerAutoConfiguration {
         return new NodeSettings(PREFIX, given);
     }
 
-    /** As Spring does, this leaves out the process's environment and system properties, which others write too. */
-    private static void requireKnown(Environment environment, List<String> known) {
+    /** As Spring does, this leaves out the process's environment and system properties, which other programs write too. */
+    private static void rejectUnknownProperties(Environment environment, List<String> known) {
+        ConfigurationPropertyName root = ConfigurationPropertyName.of("tallystick");
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-            if (source instanceof IterableConfigurationPropertySource names
-                    && new UnboundElementsSourceFilter().apply(source)) {
-                for (ConfigurationPropertyName name :
-                        names.filter(ConfigurationPropertyName.of("tallystick")::isAncestorOf)) {
-                    if (known.stream()
-                            .map(ConfigurationPropertyName::of)
-                            .noneMatch((name.isLastElementIndexed() ? name.getParent() : name)::equals)) {
-                        throw SettingException.unknown(name.toString(), known);
-                    }
-                }
+            boolean isOfApplication = new UnboundElementsSourceFilter().apply(source);
+            if (isOfApplication && source instanceof IterableConfigurationPropertySource names) {
+                names.filter(root::isAncestorOf).forEach(name -> requireKnown(name, known));
             }
+        }
+    }
+
+    private static void requireKnown(ConfigurationPropertyName name, List<String> known) {
+        ConfigurationPropertyName withoutIndex =
+                name.isLastElementIndexed() ? name.getParent() : name; // as in peers[0]
+        if (known.stream().map(ConfigurationPropertyName::of).noneMatch(withoutIndex::equals)) {
+            throw SettingException.unknown(name.toString(), known);
         }
     }
 

@@ -22,15 +22,15 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
         if (cause instanceof KeyFileException) {
             action = "Check tallystick.passphrase-file, tallystick.keys and tallystick.account.";
         } else if (cause instanceof TransportException) {
-            action = "Stop what uses the port, or change tallystick." + (message.contains("gateway") ? "gateway." : "")
-                    + "listen.";
+            String property = message.contains("gateway") ? "tallystick.gateway.listen" : "tallystick.listen";
+            action = "Stop what uses the port, or change " + property + ".";
         } else if (cause instanceof StorageException storage && storage.kind() == StorageException.Kind.LOST) {
             action =
                     "Mount what is missing. Only if it is gone for good, set tallystick.declare-loss to the code above.";
         } else if (cause instanceof StorageException) {
             action = "Check tallystick.directory and tallystick.genesis.";
         } else if (cause.getClass() != LedgerException.class) {
-            return null; // as a call of the application that reverted
+            return null; // no failure to open, but for example a reverted call: Spring shows its stack trace
         } else if (message.contains("contract")) {
             action =
                     "Make each version that the ledger runs a bean. With tallystick.development, delete the directory and the lists to begin anew.";

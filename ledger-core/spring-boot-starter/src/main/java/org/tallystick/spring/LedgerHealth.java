@@ -1,5 +1,6 @@
 package org.tallystick.spring;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -7,23 +8,24 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.internal.codec.JsonText;
 
 /** The health indicators {@code ledger} and {@code ledgerLiveness}, whose interface has moved in Spring Boot 4. */
 record LedgerHealth(String status, Map<String, Object> details) {
     static LedgerHealth readiness(Ledger ledger, LedgerListeners listeners) {
         Health health = ledger.health();
-        return new LedgerHealth(
-                health.isRunning() ? "UP" : health.isLive() ? "OUT_OF_SERVICE" : "DOWN",
-                JsonText.object(
-                        "state",
-                        health.code(),
-                        "detail",
-                        health.describe(),
-                        "height",
-                        ledger.head().height(),
-                        "failingListeners",
-                        listeners.failing()));
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("state", health.code());
+        details.put("detail", health.describe());
+        details.put("height", ledger.head().height());
+        details.put("failingListeners", listeners.failing());
+        return new LedgerHealth(readinessStatus(health), details);
+    }
+
+    private static String readinessStatus(Health health) {
+        if (health.isRunning()) {
+            return "UP";
+        }
+        return health.isLive() ? "OUT_OF_SERVICE" : "DOWN";
     }
 
     static LedgerHealth liveness(Ledger ledger) {

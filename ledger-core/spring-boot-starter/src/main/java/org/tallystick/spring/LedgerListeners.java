@@ -25,6 +25,11 @@ import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Finds the {@link LedgerEventListener}s. They stop after the web server, and before the node and the database close. */
 final class LedgerListeners implements SmartLifecycle {
+    private static final int MAX_NAME_LENGTH = 100; // of the column that keeps it
+
+    /** Below the phases of the web server, so listeners start before it and stop after it. */
+    private static final int PHASE = DEFAULT_PHASE - 4_096;
+
     private final ConfigurableListableBeanFactory beans;
     private final Ledger ledger;
     private final ListenerWarnings warnings;
@@ -40,17 +45,21 @@ final class LedgerListeners implements SmartLifecycle {
         private final Set<String> names = new HashSet<>();
         private ListenerPositions positions;
 
+        /** Makes a runner for each listener of a bean, by the listener's name; none if this run serves the bean already. */
         synchronized Map<String, ListenerRunner> runnersOf(String beanName, Object bean) {
             Map<String, ListenerRunner> runners = new LinkedHashMap<>();
             if (beanNames.contains(beanName)) {
                 return runners;
             }
-            positions = positions == null ? findPositions() : positions;
+            if (positions == null) { // only now: an application without listeners needs no database
+                positions = findPositions();
+            }
             ListenerRunner.Surroundings surroundings =
                     new ListenerRunner.Surroundings(ledger, positions, warnings, stopping);
             listenersOf(AopProxyUtils.ultimateTargetClass(bean)).forEach((method, listener) -> {
                 String name = listener.value();
-                if (name.isBlank() || name.length() > 100 || names.contains(name) || runners.containsKey(name)) {
+                boolean isTaken = names.contains(name) || runners.containsKey(name);
+                if (name.isBlank() || name.length() > MAX_NAME_LENGTH || isTaken) {
                     throw new SettingException(
                             "give each @LedgerEventListener a name of its own, of at most 100 characters: " + name);
                 }
@@ -100,16 +109,16 @@ final class LedgerListeners implements SmartLifecycle {
     public void start() {
         Run next = new Run();
         Map<String, ListenerRunner> runners = new LinkedHashMap<>();
-        int known;
+        int beansBefore;
         do { // creating one bean can create a lazy one, whose class is known only then
-            known = beans.getSingletonCount();
+            beansBefore = beans.getSingletonCount();
             for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
                 if (!ScopedProxyUtils.isScopedTarget(name) && hasListeners(typeOf(name))) {
                     requireSingleton(name);
                     runners.putAll(next.runnersOf(name, beans.getBean(name)));
                 }
             }
-        } while (known != beans.getSingletonCount());
+        } while (beansBefore != beans.getSingletonCount());
         for (String name : beans.getBeanDefinitionNames()) {
             requireNoneHidden(name, next);
         }
@@ -117,6 +126,7 @@ final class LedgerListeners implements SmartLifecycle {
         next.launch(runners);
     }
 
+    /** The class of a bean behind its factory or proxy, without creating the bean; null if Spring cannot tell. */
     private Class<?> typeOf(String name) {
         Object created = beans.getSingleton(name);
         Optional<Class<?>> product = classes.productClassOf(name);
@@ -130,10 +140,10 @@ final class LedgerListeners implements SmartLifecycle {
 
     /** A listener that cannot be reached through what wraps its bean would never be called, and nothing would show it. */
     private void requireNoneHidden(String name, Run found) {
-        String outer = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
-        if (classes.unwrappedClassOf(name).filter(this::hasListeners).isPresent() && !found.serves(outer)) {
+        String declaredName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+        if (classes.unwrappedClassOf(name).filter(this::hasListeners).isPresent() && !found.serves(declaredName)) {
             throw new SettingException(
-                    "a wrapper, an opaque proxy or a scope hides the @LedgerEventListener of the bean " + outer
+                    "a wrapper, an opaque proxy or a scope hides the @LedgerEventListener of the bean " + declaredName
                             + "; declare the bean as a singleton of its own class, and leave it unwrapped");
         }
     }
@@ -165,12 +175,17 @@ final class LedgerListeners implements SmartLifecycle {
         }
     }
 
+    /** The host's database if it has Spring JDBC and a data source; else the bean that {@link InMemoryLedger} provides. */
     private ListenerPositions findPositions() {
-        boolean jdbc = ClassUtils.isPresent(
+        boolean hasJdbc = ClassUtils.isPresent(
                 "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());
-        return (jdbc ? JdbcListenerPositions.of(beans, ledger.chainId()) : Optional.<ListenerPositions>empty())
-                .or(() ->
-                        beans.getBeanProvider(ListenerPositions.class).stream().findFirst())
+        Optional<ListenerPositions> inDatabase =
+                hasJdbc ? JdbcListenerPositions.of(beans, ledger.chainId()) : Optional.empty();
+        if (inDatabase.isPresent()) {
+            return inDatabase.get();
+        }
+        return beans.getBeanProvider(ListenerPositions.class).stream()
+                .findFirst()
                 .orElseThrow(
                         () -> new SettingException("add spring-boot-starter-jdbc and one DataSource, or a primary one:"
                                 + " a @LedgerEventListener keeps its position there"));
@@ -199,6 +214,6 @@ final class LedgerListeners implements SmartLifecycle {
 
     @Override
     public int getPhase() {
-        return DEFAULT_PHASE - 4_096;
+        return PHASE;
     }
 }

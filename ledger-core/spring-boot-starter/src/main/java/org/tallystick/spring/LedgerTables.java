@@ -44,18 +44,25 @@ final class LedgerTables {
         }
         SqlProjection bean = own.getIfAvailable();
         if (bean != null) {
-            if (!HostBeans.withoutInnerTransactionProxy(bean.dataSource()).equals(bean.dataSource())) {
-                throw new SettingException("give the SqlProjection the target of the TransactionAwareDataSourceProxy:"
-                        + " through the proxy, reading a list would roll back the caller's transaction");
-            }
+            requireNoTransactionProxy(bean.dataSource());
             return Optional.of(bean);
-        } else if (databases.stream().findAny().isEmpty() && !settings.given().containsKey(Setting.PROJECTION)) {
+        }
+        boolean hasDatabase = databases.stream().findAny().isPresent();
+        boolean isAskedFor = settings.given().containsKey(Setting.PROJECTION); // and not just on by default
+        if (!hasDatabase && !isAskedFor) {
             return Optional.empty();
         }
         DataSource database = databases.getIfUnique(() -> {
             throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
         });
         return Optional.of(SqlProjection.into(HostBeans.withoutInnerTransactionProxy(database)));
+    }
+
+    private static void requireNoTransactionProxy(DataSource source) {
+        if (!HostBeans.withoutInnerTransactionProxy(source).equals(source)) {
+            throw new SettingException("give the SqlProjection the target of the TransactionAwareDataSourceProxy:"
+                    + " through the proxy, reading a list would roll back the caller's transaction");
+        }
     }
 
     /**
@@ -75,10 +82,8 @@ final class LedgerTables {
             boolean asMigrationUser = migrations.isPresent()
                     && !migrations.get().equals(database)
                     && placeOf(migrations.get()).equals(placeOf(database));
-            projection
-                    .get()
-                    .dataSource(asMigrationUser ? migrations.get() : database)
-                    .createTables(all);
+            DataSource creator = asMigrationUser ? migrations.get() : database;
+            projection.get().dataSource(creator).createTables(all);
         } catch (SQLException | LedgerException e) {
             LOG.warn("the ledger's tables cannot be created before the migrations", SafeText.thrown(e));
         }
@@ -94,7 +99,8 @@ final class LedgerTables {
     /** Server, database and schema. */
     private static List<String> placeOf(DataSource source) throws SQLException {
         try (Connection connection = source.getConnection()) {
-            return Arrays.asList(connection.getMetaData().getURL().split("[?;]", 2)[0], connection.getSchema());
+            String urlWithoutOptions = connection.getMetaData().getURL().split("[?;]", 2)[0];
+            return Arrays.asList(urlWithoutOptions, connection.getSchema()); // the schema can be null
         }
     }
 }

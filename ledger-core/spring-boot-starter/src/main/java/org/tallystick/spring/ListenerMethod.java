@@ -48,14 +48,21 @@ final class ListenerMethod {
         }
         this.positions = positions;
         this.proxied = bean instanceof Advised;
-        int unreachable = Modifier.PRIVATE | (AopUtils.isCglibProxy(bean) ? Modifier.FINAL : 0);
-        if (Modifier.isStatic(declared.getModifiers()) || (proxied && (declared.getModifiers() & unreachable) != 0)) {
+        if (!isReachable(declared, bean)) {
             throw new SettingException("the method " + declared.getName() + " of the listener " + name
                     + " must not be static, nor private or final in a bean with a proxy");
         }
         this.bean = bean instanceof Advised advised ? witnessed(advised) : bean;
         this.method = invocable(declared, this.bean);
         ReflectionUtils.makeAccessible(method);
+    }
+
+    /** A proxy passes on no private method, and one that is a subclass no final method either. */
+    private static boolean isReachable(Method declared, Object bean) {
+        int modifiers = declared.getModifiers();
+        boolean bypassesProxy =
+                Modifier.isPrivate(modifiers) || (Modifier.isFinal(modifiers) && AopUtils.isCglibProxy(bean));
+        return !Modifier.isStatic(modifiers) && !(bean instanceof Advised && bypassesProxy);
     }
 
     /** A proxy of interfaces has the method of a generic interface, such as {@code Consumer}, only with erased types. */
@@ -110,6 +117,10 @@ final class ListenerMethod {
         return copy.getProxy(original.getClass().getClassLoader());
     }
 
+    /**
+     * The innermost advice: checks that the call has arrived on its own thread and transaction, and records how it
+     * ends.
+     */
     private Object witness(MethodInvocation invocation) throws Throwable {
         if (!invocation.getMethod().getName().equals(method.getName())) {
             return invocation.proceed(); // an aspect asks the bean something else
@@ -120,9 +131,8 @@ final class ListenerMethod {
             return AopUtils.invokeJoinpointUsingReflection(proxy, ofProxy, invocation.getArguments());
         }
         Call call = current;
-        if (call == null
-                || !call.thread.equals(Thread.currentThread())
-                || !call.transaction.equals(positions.transaction())) {
+        boolean isOnOwnThread = call != null && call.thread.equals(Thread.currentThread());
+        if (!isOnOwnThread || !call.transaction.equals(positions.transaction())) {
             throw notRun();
         }
         try {

@@ -25,7 +25,13 @@ import org.tallystick.model.SafeText;
 import org.tallystick.node.SettingException;
 import org.tallystick.spring.ListenerPositions.Cursor;
 
-/** Feeds one {@link LedgerEventListener} on a thread of its own, from a position whose block is in this node's chain. */
+/**
+ * Feeds one {@link LedgerEventListener} on a thread of its own.
+ *
+ * <p>Each round loads the listener's cursor, finds in {@link #resume} where that stands in this node's chain, and then
+ * {@linkplain #follow follows} the chain from there. A round ends when something fails, when another instance of the
+ * application moves the cursor, or when a restore changes the database or the chain.
+ */
 final class ListenerRunner implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerRunner.class);
     private static final int BLOCKS_BETWEEN_MARKS = 64; // so that the position of a rare event is never pruned
@@ -85,7 +91,7 @@ final class ListenerRunner implements Runnable {
         while (!pause(POLL_MS)) {
             try {
                 if (ledger.health().isRunning()) { // before that, a new node does not know its first block
-                    cursor = positions.load(name, Cursor.startOf(ledger.chain().firstKept()));
+                    cursor = positions.load(name, firstCursor());
                     Optional<Position> from = resume();
                     if (from.isPresent()) {
                         follow(from.get());
@@ -100,6 +106,12 @@ final class ListenerRunner implements Runnable {
         }
     }
 
+    /** Where a new listener begins: at the first block that this node keeps. */
+    private Cursor firstCursor() {
+        return Cursor.startOf(ledger.chain().firstKept());
+    }
+
+    /** The text for the node's health, which must not show the message of a listener's own exception. */
     private static String describe(Throwable fault) {
         if (fault instanceof UndeclaredThrowableException && fault.getCause() != null) {
             return describe(fault.getCause());
@@ -125,15 +137,11 @@ final class ListenerRunner implements Runnable {
     /** Where to go on in this node's chain; empty if the cursor must be loaded again. */
     private Optional<Position> resume() {
         Position furthest = cursor.scanned().orElse(cursor.handled());
-        for (int polls = 0;
-                polls < POLLS_WHILE_AHEAD && furthest.height() > ledger.head().height();
-                polls++) {
-            pause(POLL_MS);
-        }
+        awaitBriefly(furthest.height());
         Position handled = cursor.handled();
         if (handled.block().isEmpty() && handled.height() > ledger.head().height() + 1) {
             // It began after pruned blocks that the ledger has lost, and has handled nothing that must be undone.
-            advance(Cursor.startOf(ledger.chain().firstKept()), () -> {});
+            advance(firstCursor(), () -> {});
             return Optional.empty();
         }
         if (isOnChain(furthest)) {
@@ -145,12 +153,25 @@ final class ListenerRunner implements Runnable {
                     && furthest.height() > ledger.head().height();
             return mustWait ? reportAhead(furthest) : Optional.of(handled);
         }
-        BlockRef head = ledger.head();
-        // Times rise along a chain, so a lower block that is not older is no ancestor.
-        if (handled.height() > head.height() && head.timestamp().isBefore(cursor.time())) {
-            return reportAhead(handled);
+        return resumeOffChain(handled);
+    }
+
+    /** Gives this node a moment to reach a block that another instance has seen. */
+    private void awaitBriefly(long height) {
+        for (int polls = 0; polls < POLLS_WHILE_AHEAD && height > ledger.head().height(); polls++) {
+            pause(POLL_MS);
         }
-        if (handled.height() <= head.height()) {
+    }
+
+    /** The block of the last handled event is not in this node's chain: it is still to come, was skipped, or is lost. */
+    private Optional<Position> resumeOffChain(Position handled) {
+        BlockRef head = ledger.head();
+        if (handled.height() > head.height()) {
+            // Times rise along a chain, so the block can still come only if the head is older.
+            if (head.timestamp().isBefore(cursor.time())) {
+                return reportAhead(handled);
+            }
+        } else {
             Optional<Hash> here = ledger.chain().blockHash(handled.height()).join();
             if (here.isEmpty() || here.equals(handled.block())) { // skipped with a snapshot, or has just arrived
                 return Optional.of(handled);
@@ -179,15 +200,16 @@ final class ListenerRunner implements Runnable {
     /** The listener has handled events that the ledger has lost. Only its own code can undo what it made of them. */
     private void startOver() {
         if (reset.isEmpty() || ledger.chain().firstKept() > 1) {
+            String remedy = reset.isEmpty()
+                    ? ", or give it a reset method"
+                    : ", which this node with pruned blocks leaves to you";
             throw new ListenerException(
                     "the ledger has lost block " + cursor.handled().height()
                             + ", whose event it has handled; delete what it has written and its row in listener_positions"
-                            + (reset.isEmpty()
-                                    ? ", or give it a reset method"
-                                    : ", which this node with pruned blocks leaves to you"));
+                            + remedy);
         }
         LOG.warn("the ledger has lost events that the listener {} has handled; it is reset and starts again", name);
-        advance(Cursor.startOf(ledger.chain().firstKept()), () -> reset.get().invoke());
+        advance(firstCursor(), () -> reset.get().invoke());
     }
 
     /** Returns when the stored cursor or the node's chain is no longer the one that it follows. */
@@ -204,23 +226,32 @@ final class ListenerRunner implements Runnable {
                 continue;
             }
             FinalBlock block = read(seen.nextHeight());
-            Hash atSeen = block.height() == seen.height()
-                    ? block.hash()
-                    : block.block().header().parent();
-            if (!seen.block().orElse(atSeen).equals(atSeen) || !deliver(block, seen)) {
+            if (!continues(block, seen) || !deliver(block, seen)) {
                 return;
             }
             seen = Position.after(block.height(), block.hash());
-            if (block.height() % BLOCKS_BETWEEN_MARKS == BLOCKS_BETWEEN_MARKS - 1
-                    && !advance(new Cursor(cursor.handled(), cursor.time(), Optional.of(seen)), () -> {})) {
+            boolean isMarkDue = (block.height() + 1) % BLOCKS_BETWEEN_MARKS == 0;
+            if (isMarkDue && !markScanned(seen)) {
                 return;
             }
         }
     }
 
+    /** Whether a block is that of a position, or its child. A position without a block fits any chain. */
+    private static boolean continues(FinalBlock block, Position seen) {
+        Hash atHeightOfPosition = block.height() == seen.height()
+                ? block.hash()
+                : block.block().header().parent();
+        return seen.block().map(atHeightOfPosition::equals).orElse(true);
+    }
+
+    private boolean markScanned(Position seen) {
+        return advance(new Cursor(cursor.handled(), cursor.time(), Optional.of(seen)), () -> {});
+    }
+
     /** Notices a restored database while no event comes. */
     private boolean isCurrent(Position seen) {
-        Cursor stored = positions.load(name, Cursor.startOf(ledger.chain().firstKept()));
+        Cursor stored = positions.load(name, firstCursor());
         return stored.handled().equals(cursor.handled()) && isOnChain(seen);
     }
 
@@ -234,19 +265,17 @@ final class ListenerRunner implements Runnable {
                         + " without the events in between"));
     }
 
+    /** Calls the listener for its events in a block, from a position on. Returns false if the round must end. */
     private boolean deliver(FinalBlock block, Position from) throws MalformedException {
         int index = 0;
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
                 Position at = new Position(block.height(), index++, Optional.of(block.hash()));
-                if (event.contract().equals(codec.id())
-                        && event.name().equals(type.getSimpleName())
-                        && !at.isBefore(from)) {
+                if (isWanted(event) && !at.isBefore(from)) {
                     Event typed = codec.event(event);
                     Object argument = wantsFinalEvent ? new FinalEvent<>(typed, at, receipt) : typed;
-                    if (!advance(
-                            new Cursor(at.next(), block.timestamp(), Optional.empty()),
-                            () -> method.invoke(argument))) {
+                    Cursor next = new Cursor(at.next(), block.timestamp(), Optional.empty());
+                    if (!advance(next, () -> method.invoke(argument))) {
                         return false;
                     }
                     recovered();
@@ -256,6 +285,11 @@ final class ListenerRunner implements Runnable {
         return true;
     }
 
+    private boolean isWanted(ContractEvent event) {
+        return event.contract().equals(codec.id()) && event.name().equals(type.getSimpleName());
+    }
+
+    /** Does work and moves the cursor in one transaction. Returns false, with nothing done, if the round must end. */
     private boolean advance(Cursor next, Runnable work) {
         if (isStopping() || !positions.advance(name, cursor, next, work)) {
             return false;
