@@ -37,9 +37,14 @@ public final class Attachment<T extends Record> {
         this.draft = Optional.of(draft);
     }
 
-    /** For a record that is marked {@link Personal}. */
+    /**
+     * Makes an attachment that is not yet deposited.
+     *
+     * @throws IllegalArgumentException unless the record is marked {@link Personal} and all its fields have possible
+     *     types
+     */
     public static <T extends Record> Attachment<T> of(T value) {
-        PersonalCodec.of(value.getClass());
+        PersonalCodec.of(value.getClass()); // rejects an impossible record now, not when the call is sent
         return new Attachment<>(new Undeposited(value, Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
@@ -63,14 +68,16 @@ public final class Attachment<T extends Record> {
                 draft.map(change).orElseThrow(() -> new IllegalStateException("it has been deposited")));
     }
 
-    /** Empty once it has been deposited. */
+    /** What the caller has given; empty once the attachment has been deposited. */
     public Optional<Undeposited> draft() {
         return draft;
     }
 
     /** For the node, when it has collected custody; forgets the value. */
     public synchronized void deposited(Deposit made) {
-        deposit = deposit == null ? made : deposit;
+        if (deposit == null) { // the first deposit stays, as a call may have been sent with it
+            deposit = made;
+        }
         draft = Optional.empty();
     }
 
@@ -103,10 +110,8 @@ public final class Attachment<T extends Record> {
         } else if (type instanceof RecordType record) {
             RecordComponent[] components = value.getClass().getRecordComponents();
             for (int i = 0; i < components.length; i++) {
-                find(
-                        PersonalCodec.get(components[i], value),
-                        record.fields().get(i).type(),
-                        visitor);
+                Object field = PersonalCodec.get(components[i], value);
+                find(field, record.fields().get(i).type(), visitor);
             }
         }
     }

@@ -46,7 +46,7 @@ public interface CallContext extends StateReader {
     /** Whether a signature over a message is valid. Costs many resource units. */
     boolean verify(PublicKey key, Bytes message, Bytes signature);
 
-    /** The chain. */
+    /** The id of the ledger: the hash that tells it from all others. */
     Hash chainId();
 
     /** The attachment commitments of the transaction. */

@@ -32,7 +32,7 @@ import org.tallystick.schema.RecordType;
 
 /** Schema and encodings of a contract's records. Needs no node. Immutable, safe for use by several threads. */
 public final class ContractCodec {
-    private static final int MAX_CALL = 120 << 10;
+    private static final int MAX_REQUEST_BYTES = 120 << 10; // of a call or a query
 
     private final ContractId id;
     private final ContractSchema schema;
@@ -56,15 +56,20 @@ public final class ContractCodec {
             List<ContractSchema.Table> tables) {
         this.id = contract.id();
         this.classes = classes;
-        List<Operation> callable = operations(callTypes, Call.class, MAX_CALL);
-        List<Operation> queryable = operations(queryTypes, Query.class, MAX_CALL);
-        List<RecordType> announced = nested(contract, Event.class, ContractEvent.MAX_DATA, events);
-        List<RecordType> reverting = nested(contract, Reason.class, Outcome.MAX_VALUES, reasons);
-        Stream.of(Call.class, Query.class).forEach(kind -> requireRules(contract, kind));
+        List<Operation> callOperations = registerOperations(callTypes, Call.class, MAX_REQUEST_BYTES);
+        List<Operation> queryOperations = registerOperations(queryTypes, Query.class, MAX_REQUEST_BYTES);
+        List<RecordType> eventTypes = registerNested(contract, Event.class, ContractEvent.MAX_DATA, events);
+        List<RecordType> reasonTypes = registerNested(contract, Reason.class, Outcome.MAX_VALUES, reasons);
+        requireRules(contract, Call.class);
+        requireRules(contract, Query.class);
         this.calls = codec(
-                new FieldType.Variant(callable.stream().map(Operation::type).toList()), "call of " + id);
+                new FieldType.Variant(
+                        callOperations.stream().map(Operation::type).toList()),
+                "call of " + id);
         this.queries = codec(
-                new FieldType.Variant(queryable.stream().map(Operation::type).toList()), "query of " + id);
+                new FieldType.Variant(
+                        queryOperations.stream().map(Operation::type).toList()),
+                "query of " + id);
         for (Class<?> type : classes.statements()) {
             types.add(type);
             statements.put(type, codec(classes.of(type, true), type.getSimpleName()));
@@ -72,20 +77,24 @@ public final class ContractCodec {
         this.schema = new ContractSchema(
                 id,
                 contract.version(),
-                callable,
-                queryable,
-                announced,
-                reverting,
+                callOperations,
+                queryOperations,
+                eventTypes,
+                reasonTypes,
                 tables,
                 new TreeMap<>(classes.labels()));
         this.ref = new ContractRef(id, contract.version(), Bytes.utf8(schema.toJson()));
     }
 
-    private List<Operation> operations(Collection<Class<?>> requests, Class<?> kind, int max) {
+    /**
+     * Registers the calls or the queries with the codecs of their answers, and returns them in the order of their
+     * names.
+     */
+    private List<Operation> registerOperations(Collection<Class<?>> requests, Class<?> kind, int maxBytes) {
         List<Operation> operations = new ArrayList<>();
         for (Class<?> type : sorted(requests.stream())) {
             types.add(type);
-            RecordType record = record(type, max);
+            RecordType record = recordOfAtMost(type, maxBytes);
             FieldType answer = classes.argument(type, kind);
             answers.put(type, codec(answer, type.getSimpleName() + "'s answer"));
             operations.add(new Operation(record, answer));
@@ -109,17 +118,21 @@ public final class ContractCodec {
                         || record.fields().stream().anyMatch(field -> canHoldAttachment(field.type())));
     }
 
-    /** The records of one kind in the contract's class, and those of the library that it can need. */
-    private List<RecordType> nested(
-            RecordContract contract, Class<?> kind, int max, Map<String, ValueCodec<Object>> codecs) {
-        // Amounts also come from other contracts.
-        Stream<Class<?>> shared = Stream.<Class<?>>of(
-                        AmountBelowZero.class, AmountTooLarge.class, StatementRejected.class)
-                .filter(type -> type != StatementRejected.class || classes.has(Signed.class));
+    /**
+     * Puts the codecs of the contract's events or reasons into a map, and returns their types in the order of their
+     * names.
+     */
+    private List<RecordType> registerNested(
+            RecordContract contract, Class<?> kind, int maxBytes, Map<String, ValueCodec<Object>> codecs) {
+        // Any contract can overflow an amount, if only one that it has read from another contract.
+        List<Class<?>> ofLibrary = new ArrayList<>(List.of(AmountBelowZero.class, AmountTooLarge.class));
+        if (classes.has(Signed.class)) {
+            ofLibrary.add(StatementRejected.class);
+        }
         List<RecordType> records = new ArrayList<>();
-        for (Class<?> type : sorted(Stream.concat(declared(contract.getClass()), shared))) {
+        for (Class<?> type : sorted(Stream.concat(declared(contract.getClass()), ofLibrary.stream()))) {
             if (kind.isAssignableFrom(type)) {
-                RecordType record = record(type, max);
+                RecordType record = recordOfAtMost(type, maxBytes);
                 records.add(record);
                 codecs.put(record.name(), codec(record, record.name()));
                 types.add(type);
@@ -128,13 +141,13 @@ public final class ContractCodec {
         return records;
     }
 
+    /** Finds a call or query that the author has declared and forgotten to register. */
     private void requireRules(RecordContract contract, Class<?> kind) {
-        declared(contract.getClass())
-                .filter(type -> kind.isAssignableFrom(type) && type.isRecord() && !answers.containsKey(type))
-                .forEach(type -> {
-                    throw new IllegalArgumentException(
-                            type.getSimpleName() + " has no rule in the contract's constructor");
-                });
+        for (Class<?> type : declared(contract.getClass()).toList()) {
+            if (kind.isAssignableFrom(type) && type.isRecord() && !answers.containsKey(type)) {
+                throw new IllegalArgumentException(type.getSimpleName() + " has no rule in the contract's constructor");
+            }
+        }
     }
 
     /** The classes nested in that of a contract, and in those that it extends. */
@@ -147,11 +160,11 @@ public final class ContractCodec {
         return types.sorted(Comparator.comparing(Class::getSimpleName)).toList();
     }
 
-    private RecordType record(Class<?> type, int max) {
+    private RecordType recordOfAtMost(Class<?> type, int maxBytes) {
         RecordType record = classes.record(type, true);
-        if (record.maxSize() > max) {
+        if (record.maxSize() > maxBytes) {
             throw new IllegalArgumentException(
-                    record.name() + " can have " + record.maxSize() + " bytes, at most " + max + " are possible");
+                    record.name() + " can have " + record.maxSize() + " bytes, at most " + maxBytes + " are possible");
         }
         return record;
     }
@@ -161,7 +174,7 @@ public final class ContractCodec {
         return (ValueCodec<Object>) ValueCodec.of(type, classes, what);
     }
 
-    /** The contract. */
+    /** The id of the contract whose records this encodes. */
     public ContractId id() {
         return id;
     }
@@ -225,12 +238,12 @@ public final class ContractCodec {
     /** An event as receipts have it. */
     public ContractEvent encode(Event event) {
         String name = classes.nameOf(event);
-        return new ContractEvent(id, name, known(events, name).encode(event));
+        return new ContractEvent(id, name, codecToWrite(events, name).encode(event));
     }
 
     /** Reads an event of this contract. */
     public Event event(ContractEvent event) throws MalformedException {
-        return (Event) find(events, event.name()).decode(event.data());
+        return (Event) codecToRead(events, event.name()).decode(event.data());
     }
 
     /** Whether this version has an event or a reason of a name. */
@@ -240,7 +253,7 @@ public final class ContractCodec {
 
     /** Reads why this contract reverted. */
     public Reason reason(Outcome.Reverted reverted) throws MalformedException {
-        return (Reason) find(reasons, reverted.code()).decode(reverted.values());
+        return (Reason) codecToRead(reasons, reverted.code()).decode(reverted.values());
     }
 
     /** The outcome of a call that this contract reverts with one of its reasons. */
@@ -251,12 +264,12 @@ public final class ContractCodec {
 
     ContractRevert encode(ContractRevert revert) {
         Bytes values = revert.reason()
-                .map(reason -> known(reasons, classes.nameOf(reason)).encode(reason))
+                .map(reason -> codecToWrite(reasons, classes.nameOf(reason)).encode(reason))
                 .orElse(Bytes.EMPTY);
         return revert.encoded(id, values);
     }
 
-    private static ValueCodec<Object> known(Map<String, ValueCodec<Object>> codecs, String name) {
+    private static ValueCodec<Object> codecToWrite(Map<String, ValueCodec<Object>> codecs, String name) {
         ValueCodec<Object> codec = codecs.get(name);
         if (codec == null) {
             throw new IllegalArgumentException(name + " is not nested in the contract's class");
@@ -264,7 +277,7 @@ public final class ContractCodec {
         return codec;
     }
 
-    private static ValueCodec<Object> find(Map<String, ValueCodec<Object>> codecs, String name)
+    private static ValueCodec<Object> codecToRead(Map<String, ValueCodec<Object>> codecs, String name)
             throws MalformedException {
         ValueCodec<Object> codec = codecs.get(name);
         if (codec == null) {
@@ -273,7 +286,14 @@ public final class ContractCodec {
         return codec;
     }
 
-    /** Signs a statement for this contract; see {@link Signed}. */
+    /**
+     * Signs a statement for this contract, without a node; see {@link Signed}.
+     *
+     * @param ledger the chain id of the only ledger on which it counts
+     * @param account whose statement it is
+     * @param signers as many of the account's keys as its threshold requires
+     * @throws IllegalArgumentException when no call of the contract takes such a statement, or a value does not fit
+     */
     public <T extends Statement> Signed<T> sign(Hash ledger, T statement, AccountId account, Signer... signers) {
         byte[] message = message(ledger, statement, account).toArray();
         List<TransactionSignature> signatures = Stream.of(signers)

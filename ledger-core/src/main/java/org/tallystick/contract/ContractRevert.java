@@ -13,11 +13,11 @@ public final class ContractRevert extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final String code;
-    private final transient Object reason;
+    private final transient Reason reason;
     private final transient Bytes values;
     private final transient ContractId contract;
 
-    private ContractRevert(String code, String message, Object reason, Bytes values, ContractId contract) {
+    private ContractRevert(String code, String message, Reason reason, Bytes values, ContractId contract) {
         super(SafeText.line(message), null, false, false);
         this.code = code;
         this.reason = reason;
@@ -47,7 +47,7 @@ public final class ContractRevert extends Exception {
 
     /** The record that says why, if it was thrown here. */
     public Optional<Reason> reason() {
-        return Optional.ofNullable((Reason) reason);
+        return Optional.ofNullable(reason);
     }
 
     /** The encoded fields of the reason. */

@@ -22,6 +22,11 @@ import org.tallystick.model.TransactionSignature;
  */
 public record Deposit(
         DepositTerms terms, Hash root, @MaxItems(8) List<TransactionSignature> custody) {
+    private static final String COMMITMENT_DOMAIN = "tallystick/attch";
+    private static final int MAX_KIND_BYTES = 64;
+    private static final int MAX_ORGANISATION_BYTES = 64;
+    private static final int MAX_CLASS_NAME_BYTES = 32;
+
     /** Copies the list. */
     public Deposit {
         custody = List.copyOf(custody);
@@ -29,7 +34,8 @@ public record Deposit(
 
     /** A retention class: the responsible organisation, and the name that {@link Personal} gives. */
     public record DataClass(
-            @MaxBytes(64) String organisation, @MaxBytes(32) String name) {}
+            @MaxBytes(MAX_ORGANISATION_BYTES) String organisation,
+            @MaxBytes(MAX_CLASS_NAME_BYTES) String name) {}
 
     /**
      * Part of the commitment, so that no one can register the same bytes for another person or organisation.
@@ -42,7 +48,7 @@ public record Deposit(
      * @param validUntil the last moment at which it can be registered
      */
     public record DepositTerms(
-            @MaxBytes(64) String kind,
+            @MaxBytes(MAX_KIND_BYTES) String kind,
             DataClass dataClass,
             AccountId subject,
             AccountId depositor,
@@ -51,9 +57,9 @@ public record Deposit(
         /** SHA-256 of the record's encoding. */
         public Hash hash() {
             CanonicalWriter out = new CanonicalWriter(256)
-                    .string("kind", kind, 64)
-                    .string("organisation", dataClass.organisation(), 64)
-                    .string("name", dataClass.name(), 32)
+                    .string("kind", kind, MAX_KIND_BYTES)
+                    .string("organisation", dataClass.organisation(), MAX_ORGANISATION_BYTES)
+                    .string("name", dataClass.name(), MAX_CLASS_NAME_BYTES)
                     .hash(subject.hash())
                     .hash(depositor.hash())
                     .u8(replaces.isPresent() ? 1 : 0);
@@ -67,10 +73,13 @@ public record Deposit(
         return commitment(terms.hash(), root);
     }
 
-    /** The same from its two parts. */
+    /**
+     * The id of an attachment, from the {@linkplain DepositTerms#hash() hash of its terms} and the root over its
+     * fields.
+     */
     public static Hash commitment(Hash terms, Hash root) {
         return Sha256.hash(new CanonicalWriter(80)
-                .raw(Bytes.utf8("tallystick/attch"))
+                .raw(Bytes.utf8(COMMITMENT_DOMAIN))
                 .hash(terms)
                 .hash(root)
                 .toArray());

@@ -16,6 +16,9 @@ final class KeyIndex {
     private static final int MAX_KEYS = 32;
     private static final int ROOT = 0;
 
+    /** The number of the table in which the library keeps its own state of a contract. */
+    static final int LIBRARY_TABLE = 0;
+
     private final int table;
 
     KeyIndex(int table) {
@@ -23,11 +26,17 @@ final class KeyIndex {
     }
 
     /**
-     * @param keys in a leaf those of the table; else the lowest that its child had when it was made, the first standing for
-     *     all below it too
-     * @param children empty for a leaf
+     * A node of the tree; its lists are changed in place before it is written.
+     *
+     * @param keys in a leaf, keys of the table. In an inner node, for each child the lowest key that it had when it was
+     *     made. The first child also takes all lower keys, so its key is no lower bound.
+     * @param children the ids of the children; empty for a leaf
      */
     private record Node(List<Bytes> keys, List<Integer> children) {
+        static Node empty() {
+            return new Node(new ArrayList<>(), new ArrayList<>());
+        }
+
         boolean isLeaf() {
             return children.isEmpty();
         }
@@ -41,6 +50,16 @@ final class KeyIndex {
             return at;
         }
 
+        /** As {@link #find}, but a key below all others belongs to the first entry. */
+        int slotOf(Bytes key) {
+            return Math.max(find(key), 0);
+        }
+
+        /** Whether no key in or after an entry is lower than the entry's own. */
+        boolean isLowerBound(int at) {
+            return isLeaf() || at > 0;
+        }
+
         Node part(int from, int to) {
             return new Node(
                     new ArrayList<>(keys.subList(from, to)),
@@ -52,7 +71,7 @@ final class KeyIndex {
     void add(CallContext state, Bytes key) {
         Node right = add(state, ROOT, key);
         if (right != null) { // the root keeps its place, so its content moves
-            Node root = new Node(new ArrayList<>(), new ArrayList<>());
+            Node root = Node.empty();
             for (Node half : List.of(read(state, ROOT), right)) {
                 root.keys().add(half.keys().get(0));
                 root.children().add(writeNew(state, half));
@@ -61,19 +80,19 @@ final class KeyIndex {
         }
     }
 
-    /** Returns what no longer fits into the node. */
+    /** Adds a key below a node. If the node has to split, returns its right half for the parent to store; else null. */
     private Node add(CallContext state, int id, Bytes key) {
         Node node = read(state, id);
-        int at = node.find(key);
         if (node.isLeaf()) {
-            node.keys().add(at + 1, key);
+            node.keys().add(node.find(key) + 1, key);
         } else {
-            Node right = add(state, node.children().get(Math.max(at, 0)), key);
+            int at = node.slotOf(key);
+            Node right = add(state, node.children().get(at), key);
             if (right == null) {
                 return null;
             }
-            node.keys().add(Math.max(at, 0) + 1, right.keys().get(0));
-            node.children().add(Math.max(at, 0) + 1, writeNew(state, right));
+            node.keys().add(at + 1, right.keys().get(0));
+            node.children().add(at + 1, writeNew(state, right));
         }
         int size = node.keys().size();
         if (size <= MAX_KEYS) {
@@ -92,7 +111,7 @@ final class KeyIndex {
     /** Returns whether nothing is left of the node. */
     private boolean remove(CallContext state, int id, Bytes key) {
         Node node = read(state, id);
-        int at = Math.max(node.find(key), 0);
+        int at = node.slotOf(key);
         if (!node.isLeaf()) {
             if (!remove(state, node.children().get(at), key)) {
                 return false;
@@ -108,7 +127,7 @@ final class KeyIndex {
         return false;
     }
 
-    /** The first keys that begin with a prefix, above another. */
+    /** The first keys that begin with a prefix, at most {@code max}; only those above {@code after}, if it is given. */
     List<Bytes> first(StateReader state, Bytes prefix, Optional<Bytes> after, int max) {
         List<Bytes> found = new ArrayList<>();
         Bytes from = after.filter(key -> key.compareTo(prefix) > 0).orElse(prefix);
@@ -116,14 +135,17 @@ final class KeyIndex {
         return found;
     }
 
-    /** Returns whether there may be more to the right. */
+    /**
+     * Adds the wanted keys below a node to {@code found}. Returns whether the search must go on to the right of the
+     * node.
+     */
     private boolean collect(
             StateReader state, int id, Bytes from, Optional<Bytes> after, Bytes prefix, int max, List<Bytes> found) {
         Node node = read(state, id);
-        for (int at = Math.max(node.find(from), 0); at < node.keys().size(); at++) {
+        for (int at = node.slotOf(from); at < node.keys().size(); at++) {
             Bytes key = node.keys().get(at);
-            boolean lowest = node.isLeaf() || at > 0; // of what follows
-            if (found.size() == max || (lowest && isBeyond(key, prefix))) {
+            boolean isPastPrefix = node.isLowerBound(at) && isBeyond(key, prefix);
+            if (found.size() == max || isPastPrefix) {
                 return false;
             }
             if (!node.isLeaf()) {
@@ -142,21 +164,25 @@ final class KeyIndex {
         return last(state, ROOT, prefix).filter(key -> startsWith(key, prefix));
     }
 
+    /** The last key below a node that is not beyond a prefix; it may lie before the prefix. */
     private Optional<Bytes> last(StateReader state, int id, Bytes prefix) {
         Node node = read(state, id);
         for (int at = node.keys().size() - 1; at >= 0; at--) {
-            if ((at == 0 && !node.isLeaf()) || !isBeyond(node.keys().get(at), prefix)) {
-                Optional<Bytes> found = node.isLeaf()
-                        ? Optional.of(node.keys().get(at))
-                        : last(state, node.children().get(at), prefix);
-                if (found.isPresent()) {
-                    return found;
-                }
+            Bytes key = node.keys().get(at);
+            if (node.isLowerBound(at) && isBeyond(key, prefix)) {
+                continue;
+            }
+            Optional<Bytes> found = node.isLeaf()
+                    ? Optional.of(key)
+                    : last(state, node.children().get(at), prefix);
+            if (found.isPresent()) {
+                return found;
             }
         }
         return Optional.empty();
     }
 
+    /** Whether a key sorts after all keys that begin with a prefix. */
     private static boolean isBeyond(Bytes key, Bytes prefix) {
         return key.compareTo(prefix) > 0 && !startsWith(key, prefix);
     }
@@ -165,18 +191,23 @@ final class KeyIndex {
         return key.size() >= prefix.size() && key.hasAt(0, prefix);
     }
 
-    /** The table numbered 0 holds the indexes: under table and node, and the number of nodes ever made under the table. */
+    /** The key of a node in the contract's state. */
     private Bytes stateKey(int id) {
-        return new CanonicalWriter(6).u8(0).u8(table).u32(id).toBytes();
+        return new CanonicalWriter(2 + Integer.BYTES)
+                .u8(LIBRARY_TABLE)
+                .u8(table)
+                .u32(id)
+                .toBytes();
     }
 
+    /** Stores a node under the next id, and returns that. The state keeps the last id, so none is used twice. */
     private int writeNew(CallContext state, Node node) {
-        Bytes counter = new CanonicalWriter(2).u8(0).u8(table).toBytes();
-        int id = state.get(counter)
-                        .map(made -> parse(made, in -> in.u32("number of nodes", Integer.MAX_VALUE)))
-                        .orElse(ROOT)
-                + 1;
-        state.put(counter, new CanonicalWriter(4).u32(id).toBytes());
+        Bytes lastIdKey = new CanonicalWriter(2).u8(LIBRARY_TABLE).u8(table).toBytes();
+        int lastId = state.get(lastIdKey)
+                .map(value -> parse(value, in -> in.u32("number of nodes", Integer.MAX_VALUE)))
+                .orElse(ROOT);
+        int id = lastId + 1;
+        state.put(lastIdKey, new CanonicalWriter(Integer.BYTES).u32(id).toBytes());
         write(state, id, node);
         return id;
     }
@@ -190,13 +221,16 @@ final class KeyIndex {
 
     private Node read(StateReader state, int id) {
         return state.get(stateKey(id))
-                .map(value -> parse(value, in -> {
-                    int size = in.u8("number of keys");
-                    List<Bytes> keys = in.list(size, reader -> reader.bytes16("key", CallContext.MAX_KEY));
-                    return new Node(
-                            keys, in.list(in.remaining() / 4, reader -> reader.u32("child", Integer.MAX_VALUE)));
-                }))
-                .orElseGet(() -> new Node(new ArrayList<>(), new ArrayList<>()));
+                .map(value -> parse(value, KeyIndex::readNode))
+                .orElseGet(Node::empty);
+    }
+
+    private static Node readNode(CanonicalReader in) throws MalformedException {
+        int size = in.u8("number of keys");
+        List<Bytes> keys = in.list(size, reader -> reader.bytes16("key", CallContext.MAX_KEY));
+        List<Integer> children =
+                in.list(in.remaining() / Integer.BYTES, reader -> reader.u32("child", Integer.MAX_VALUE));
+        return new Node(keys, children);
     }
 
     private static <T> T parse(Bytes value, CanonicalReader.Part<T> part) {

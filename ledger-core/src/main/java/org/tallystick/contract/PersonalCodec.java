@@ -19,7 +19,10 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 
-/** Turns a {@link Personal} record into its fields and back. Those that are no {@link Blob} are JSON, so any reader can show them. */
+/**
+ * Turns a {@link Personal} record into its fields and back. Every field but a {@link Blob} is JSON, so a reader can
+ * show it without the record's class. Immutable, safe for use by several threads.
+ */
 public final class PersonalCodec {
     /** The most bytes of a field that is no blob. */
     public static final int MAX_JSON = 64 << 10;
@@ -33,7 +36,7 @@ public final class PersonalCodec {
 
     private final Class<?> type;
     private final List<RecordComponent> components;
-    private final Map<String, JsonField> values = new HashMap<>();
+    private final Map<String, JsonField> jsonFields = new HashMap<>();
 
     /** A field of an attachment. */
     public record Part(String name, boolean isBlob, Blob content) {
@@ -47,7 +50,18 @@ public final class PersonalCodec {
         }
     }
 
-    private record JsonField(FieldType type, ValueCodec<Object> typed, ValueCodec<Object> generic) {}
+    /** A field that is no blob. JSON is made from generic values; the binary encoding converts to and from the host's classes. */
+    private record JsonField(FieldType type, ValueCodec<Object> typed, ValueCodec<Object> generic) {
+        Bytes toJson(Object typedValue) throws MalformedException {
+            Object genericValue = generic.decode(typed.encode(typedValue));
+            return Bytes.utf8(JsonText.compact(ValueJson.write(type, genericValue)));
+        }
+
+        Object fromJson(byte[] json) throws MalformedException {
+            Object genericValue = JsonValueReader.read(type, JsonText.parse(json));
+            return typed.decode(generic.encode(genericValue));
+        }
+    }
 
     @SuppressWarnings("unchecked")
     private PersonalCodec(Class<?> type) {
@@ -60,7 +74,7 @@ public final class PersonalCodec {
         for (RecordComponent component : components) {
             if (component.getType() != Blob.class) {
                 FieldType field = classes.ofPersonal(component);
-                values.put(
+                jsonFields.put(
                         component.getName(),
                         new JsonField(
                                 field,
@@ -79,46 +93,45 @@ public final class PersonalCodec {
     public List<Part> parts(Record value) throws MalformedException {
         List<Part> parts = new ArrayList<>();
         for (RecordComponent component : components) {
-            JsonField field = values.get(component.getName());
+            JsonField field = jsonFields.get(component.getName());
             Object given = Objects.requireNonNull(get(component, value), component.getName());
-            parts.add(new Part(
-                    component.getName(),
-                    field == null,
-                    field == null
-                            ? (Blob) given
-                            : Blob.of(Bytes.utf8(JsonText.compact(ValueJson.write(
-                                    field.type(),
-                                    field.generic().decode(field.typed().encode(given))))))));
+            boolean isBlob = field == null;
+            Blob content = isBlob ? (Blob) given : Blob.of(field.toJson(given));
+            parts.add(new Part(component.getName(), isBlob, content));
         }
         return parts;
     }
 
-    /** The value with these fields. Its blobs are not read yet. */
+    /**
+     * Makes the record from its fields. Its blobs are not read yet.
+     *
+     * @throws LedgerException when a field is missing, cannot be read, or does not fit the record
+     */
     public Object value(List<Part> parts) {
         try {
             Object[] arguments = new Object[components.size()];
             for (int i = 0; i < arguments.length; i++) {
-                String name = components.get(i).getName();
-                JsonField field = values.get(name);
-                Part part = parts.stream()
-                        .filter(candidate -> candidate.name().equals(name) && candidate.isBlob() == (field == null))
-                        .findFirst()
-                        .orElseThrow(() -> new MalformedException(name));
-                arguments[i] = field == null
-                        ? part.content()
-                        : field.typed()
-                                .decode(field.generic()
-                                        .encode(JsonValueReader.read(field.type(), JsonText.parse(part.bytes()))));
+                arguments[i] = fieldValue(components.get(i).getName(), parts);
             }
             Constructor<?> make = type.getDeclaredConstructor(
                     components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
             make.setAccessible(true);
             return make.newInstance(arguments);
-        } catch (MalformedException
-                | ReflectiveOperationException
-                | IllegalArgumentException e) { // its message could quote the data
+        } catch (MalformedException | ReflectiveOperationException | IllegalArgumentException e) {
+            // The cause is left out, as its message could quote personal data.
             throw new LedgerException("the attachment does not fit the record " + type.getSimpleName());
         }
+    }
+
+    private Object fieldValue(String name, List<Part> parts) throws MalformedException {
+        JsonField field = jsonFields.get(name);
+        boolean isBlob = field == null;
+        for (Part part : parts) {
+            if (part.name().equals(name) && part.isBlob() == isBlob) {
+                return isBlob ? part.content() : field.fromJson(part.bytes());
+            }
+        }
+        throw new MalformedException(name);
     }
 
     static Object get(RecordComponent component, Object of) {

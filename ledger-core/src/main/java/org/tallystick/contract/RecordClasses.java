@@ -6,6 +6,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -36,9 +39,14 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.RecordType;
 
-/** Reads the types of a contract from its Java records, and connects the two. For one thread until it is complete. */
+/**
+ * Derives the {@link FieldType}s of a contract from its Java records by reflection, and remembers the class behind each
+ * type. As a {@link Binding} it then lets codecs make and take apart those records. For one thread until the contract
+ * is constructed; read-only afterwards.
+ */
 final class RecordClasses implements Binding {
     private static final int MAX_DEPTH = 8;
+    private static final int MAX_LABEL_LENGTH = 500;
     private static final Map<Class<?>, Basic> BASIC = Map.ofEntries(
             Map.entry(Void.class, Basic.NOTHING),
             Map.entry(long.class, Basic.LONG),
@@ -66,11 +74,11 @@ final class RecordClasses implements Binding {
     private final Map<String, RecordType> records = new HashMap<>();
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<String, Class<?>> attached = new HashMap<>(); // by the name of Attachment<…>
-    private boolean besideLedger;
+    private boolean allowsPersonal; // the records are part of an attachment, and never stand on the ledger
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
 
-    /** A type where it stands, with what the variables in it stand for. */
-    private record Place(AnnotatedType type, Map<TypeVariable<?>, Place> variables) {}
+    /** A Java type as it is declared, with its annotations, and with the arguments of the type variables in it. */
+    private record DeclaredType(AnnotatedType type, Map<TypeVariable<?>, DeclaredType> variables) {}
 
     /** Where a type is used: the path for messages, whether it needs limits, and how deep it is nested. */
     private record Use(String path, boolean limited, int depth) {
@@ -95,82 +103,91 @@ final class RecordClasses implements Binding {
             if (parent instanceof AnnotatedParameterizedType generic
                     && ((ParameterizedType) generic.getType()).getRawType() == of) {
                 AnnotatedType argument = generic.getAnnotatedActualTypeArguments()[0];
-                return of(new Place(argument, Map.of()), new Use(type.getSimpleName() + "'s answer", false, 0));
+                return of(new DeclaredType(argument, Map.of()), new Use(type.getSimpleName() + "'s answer", false, 0));
             }
         }
         throw new IllegalArgumentException(type.getName() + " must itself implement " + of.getSimpleName() + "<…>");
     }
 
-    private FieldType of(Place place, Use use) {
-        Type type = place.type().getType();
-        if (type instanceof TypeVariable<?> variable && place.variables().containsKey(variable)) {
-            return of(place.variables().get(variable), use);
+    private FieldType of(DeclaredType declared, Use use) {
+        Type type = declared.type().getType();
+        if (type instanceof TypeVariable<?> variable && declared.variables().containsKey(variable)) {
+            return of(declared.variables().get(variable), use);
         } else if (type instanceof Class<?> plain) {
             if (plain == String.class) {
-                return new FieldType.Text(limit(place, MaxBytes.class, use));
+                return new FieldType.Text(limit(declared, MaxBytes.class, use));
             } else if (plain == Bytes.class) {
-                return new FieldType.Data(limit(place, MaxBytes.class, use));
+                return new FieldType.Data(limit(declared, MaxBytes.class, use));
             }
             return of(plain, Map.of(), use);
         } else if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
-            AnnotatedType[] arguments = ((AnnotatedParameterizedType) place.type()).getAnnotatedActualTypeArguments();
-            Place first = new Place(arguments[0], place.variables());
+            AnnotatedType[] arguments =
+                    ((AnnotatedParameterizedType) declared.type()).getAnnotatedActualTypeArguments();
+            DeclaredType first = new DeclaredType(arguments[0], declared.variables());
             if (raw == Attachment.class && first.type().getType() instanceof Class<?> personal) {
                 return attachment(personal, use);
             } else if (raw == Optional.class) {
                 return new FieldType.Maybe(of(first, use));
             } else if (raw == List.class) {
-                return new FieldType.Sequence(of(first, use), limit(place, MaxItems.class, use));
+                return new FieldType.Sequence(of(first, use), limit(declared, MaxItems.class, use));
             }
-            Map<TypeVariable<?>, Place> variables = new HashMap<>();
+            Map<TypeVariable<?>, DeclaredType> variables = new HashMap<>();
             for (int i = 0; i < arguments.length; i++) {
-                variables.put(raw.getTypeParameters()[i], new Place(arguments[i], place.variables()));
+                variables.put(raw.getTypeParameters()[i], new DeclaredType(arguments[i], declared.variables()));
             }
             return of(raw, variables, use);
         }
         throw unknown(type, use);
     }
 
-    private FieldType of(Class<?> type, Map<TypeVariable<?>, Place> variables, Use use) {
+    private FieldType of(Class<?> type, Map<TypeVariable<?>, DeclaredType> variables, Use use) {
         if (use.depth() > MAX_DEPTH) {
             throw new IllegalArgumentException(
                     use.path() + " is nested in more than " + MAX_DEPTH + " records; a record cannot contain itself");
         }
-        if ((type == String.class || type == Bytes.class) && !use.limited()) {
-            return type == String.class
-                    ? new FieldType.Text(FieldType.MAX_LENGTH)
-                    : new FieldType.Data(FieldType.MAX_LENGTH);
-        } else if (type == String.class || type == Bytes.class) {
+        if (type == String.class || type == Bytes.class) {
+            return withoutLimit(type, use);
+        } else if (BASIC.containsKey(type)) {
+            return BASIC.get(type);
+        } else if (type.isEnum()) {
+            return choice(type);
+        } else if (type.isSealed() && type.isInterface()) {
+            return variant(type, use);
+        }
+        RecordType record = record(type, variables, use);
+        // A variant writes the record's name before its fields, and the name of a statement must be signed too.
+        return Statement.class.isAssignableFrom(type) ? new FieldType.Variant(List.of(record)) : record;
+    }
+
+    /** A text or bytes that is given by its class alone, where no annotation can state a limit. */
+    private static FieldType withoutLimit(Class<?> type, Use use) {
+        if (use.limited()) {
             throw new IllegalArgumentException(
                     use.path() + " needs a limit: make it a record with a field that has @MaxBytes(…)");
         }
-        if (BASIC.containsKey(type)) {
-            return BASIC.get(type);
-        } else if (type.isEnum()) {
-            register(type.getSimpleName(), type);
-            Object[] constants = type.getEnumConstants();
-            for (Object constant : constants) {
-                String name = ((Enum<?>) constant).name();
-                label(type.getSimpleName() + "." + name, field(type, name));
-            }
-            return new FieldType.Choice(
-                    type.getSimpleName(),
-                    Arrays.stream(constants)
-                            .map(constant -> ((Enum<?>) constant).name())
-                            .toList());
-        } else if (type.isSealed() && type.isInterface()) {
-            List<RecordType> options = new ArrayList<>();
-            for (Class<?> option : type.getPermittedSubclasses()) {
-                options.add(record(option, Map.of(), use));
-            }
-            options.sort(Comparator.comparing(RecordType::name)); // theirs is unspecified
-            return new FieldType.Variant(options);
-        } else if (type.isRecord()) {
-            RecordType record = record(type, variables, use);
-            // its name is part of what was signed
-            return Statement.class.isAssignableFrom(type) ? new FieldType.Variant(List.of(record)) : record;
+        return type == String.class
+                ? new FieldType.Text(FieldType.MAX_LENGTH)
+                : new FieldType.Data(FieldType.MAX_LENGTH);
+    }
+
+    private FieldType.Choice choice(Class<?> enumType) {
+        register(enumType.getSimpleName(), enumType);
+        List<String> constants = new ArrayList<>();
+        for (Object constant : enumType.getEnumConstants()) {
+            String name = ((Enum<?>) constant).name();
+            collectLabels(enumType.getSimpleName() + "." + name, field(enumType, name));
+            constants.add(name);
         }
-        throw unknown(type, use);
+        return new FieldType.Choice(enumType.getSimpleName(), constants);
+    }
+
+    private FieldType.Variant variant(Class<?> sealedInterface, Use use) {
+        List<RecordType> options = new ArrayList<>();
+        for (Class<?> option : sealedInterface.getPermittedSubclasses()) {
+            options.add(record(option, Map.of(), use));
+        }
+        options.sort(Comparator.comparing(RecordType::name)); // the JVM gives them in no specified order
+        return new FieldType.Variant(options);
     }
 
     /** The type of a record class; that of a generic one has its arguments in its name. */
@@ -178,32 +195,27 @@ final class RecordClasses implements Binding {
         return record(type, Map.of(), new Use(type.getSimpleName(), limited, 0));
     }
 
-    private RecordType record(Class<?> type, Map<TypeVariable<?>, Place> variables, Use use) {
+    private RecordType record(Class<?> type, Map<TypeVariable<?>, DeclaredType> variables, Use use) {
         if (!type.isRecord()) {
             throw unknown(type, use);
-        } else if (type.isAnnotationPresent(Personal.class) && !besideLedger) {
+        } else if (type.isAnnotationPresent(Personal.class) && !allowsPersonal) {
             throw new IllegalArgumentException(
                     use.path() + " is @Personal and must not stand on the ledger; write Attachment<"
                             + type.getSimpleName() + "> in the call, and keep its commitment");
         }
         List<RecordType.Field> fields = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
-            FieldType field = of(new Place(component.getAnnotatedType(), variables), use.in(component.getName()));
+            FieldType field =
+                    of(new DeclaredType(component.getAnnotatedType(), variables), use.in(component.getName()));
             Optional<String> unit =
                     Optional.ofNullable(component.getAnnotation(Unit.class)).map(Unit::value);
             fields.add(new RecordType.Field(
                     component.getName(), field, component.isAnnotationPresent(Published.class), unit));
-            label(type.getSimpleName() + "." + component.getName(), component);
+            collectLabels(type.getSimpleName() + "." + component.getName(), component);
         }
-        StringBuilder name = new StringBuilder(type.getSimpleName());
-        for (TypeVariable<?> variable : type.getTypeParameters()) {
-            String argument = name(of(variables.get(variable), use));
-            name.append(variable == type.getTypeParameters()[0] ? '<' : ',').append(argument);
-        }
-        name.append(type.getTypeParameters().length > 0 ? ">" : "");
-        String full = name.toString();
+        String full = nameWithArguments(type, variables, use);
         register(full, type);
-        label(type.getSimpleName(), type);
+        collectLabels(type.getSimpleName(), type);
         RecordType made = new RecordType(full, fields);
         if (!made.equals(records.getOrDefault(full, made))) {
             throw new IllegalArgumentException(use.path() + " has a " + full + " with other fields than elsewhere;"
@@ -213,7 +225,16 @@ final class RecordClasses implements Binding {
         return made;
     }
 
-    private static String name(FieldType type) {
+    /** The name of a record in the schema, such as {@code Pay} or {@code Signed<Consent>}. */
+    private String nameWithArguments(Class<?> type, Map<TypeVariable<?>, DeclaredType> variables, Use use) {
+        StringJoiner arguments = new StringJoiner(",", "<", ">").setEmptyValue("");
+        for (TypeVariable<?> variable : type.getTypeParameters()) {
+            arguments.add(nameAsArgument(of(variables.get(variable), use)));
+        }
+        return type.getSimpleName() + arguments;
+    }
+
+    private static String nameAsArgument(FieldType type) {
         if (type instanceof FieldType.Variant variant && variant.options().size() == 1) {
             return variant.options().get(0).name();
         }
@@ -231,9 +252,9 @@ final class RecordClasses implements Binding {
         names.put(type, name);
     }
 
-    private void label(String path, AnnotatedElement element) {
+    private void collectLabels(String path, AnnotatedElement element) {
         for (Label label : element.getAnnotationsByType(Label.class)) {
-            if (!label.in().matches("[a-z]{2}") || label.value().length() > 500) {
+            if (!label.in().matches("[a-z]{2}") || label.value().length() > MAX_LABEL_LENGTH) {
                 throw new IllegalArgumentException(
                         "the label of " + path + " needs a language of two letters, and at most 500 characters");
             }
@@ -249,8 +270,8 @@ final class RecordClasses implements Binding {
         }
     }
 
-    private static int limit(Place place, Class<? extends Annotation> kind, Use use) {
-        Annotation limit = place.type().getAnnotation(kind);
+    private static int limit(DeclaredType declared, Class<? extends Annotation> kind, Use use) {
+        Annotation limit = declared.type().getAnnotation(kind);
         if (limit instanceof MaxBytes bytes) {
             return bytes.value();
         } else if (limit instanceof MaxItems items) {
@@ -268,7 +289,7 @@ final class RecordClasses implements Binding {
                 + " TransactionSignature, enums, records, sealed interfaces of records, Optional and List of these");
     }
 
-    /** By language and path. */
+    /** The texts of all {@link Label}s that were met, by language and path. */
     SortedMap<String, SortedMap<String, String>> labels() {
         return labels;
     }
@@ -307,7 +328,7 @@ final class RecordClasses implements Binding {
                         .map(RecordComponent::getType)
                         .toArray(Class<?>[]::new);
         try {
-            var constructor = record.getDeclaredConstructor(parameters);
+            Constructor<?> constructor = record.getDeclaredConstructor(parameters);
             constructor.setAccessible(true);
             return MethodHandles.lookup().unreflectConstructor(constructor);
         } catch (ReflectiveOperationException | RuntimeException e) {
@@ -319,7 +340,7 @@ final class RecordClasses implements Binding {
     public MethodHandle accessor(RecordType type, int field) {
         Class<?> record = classes.get(type.name());
         try {
-            var accessor = record == Attachment.class
+            Method accessor = record == Attachment.class
                     ? record.getMethod("deposit")
                     : record.getRecordComponents()[field].getAccessor();
             accessor.setAccessible(true);
@@ -339,8 +360,9 @@ final class RecordClasses implements Binding {
         return names.getOrDefault(value.getClass(), value.getClass().getName());
     }
 
+    /** On the ledger an attachment is a record with one field, its {@link Deposit}. */
     private RecordType attachment(Class<?> personal, Use use) {
-        PersonalCodec.of(personal);
+        PersonalCodec.of(personal); // rejects a record that cannot be an attachment
         String name = "Attachment<" + personal.getSimpleName() + ">";
         register(personal.getSimpleName(), personal);
         register(name, Attachment.class);
@@ -358,7 +380,7 @@ final class RecordClasses implements Binding {
 
     /** The type of a field of a personal record, in which others may be nested. */
     FieldType ofPersonal(RecordComponent component) {
-        besideLedger = true;
-        return of(new Place(component.getAnnotatedType(), Map.of()), new Use(component.getName(), false, 1));
+        allowsPersonal = true;
+        return of(new DeclaredType(component.getAnnotatedType(), Map.of()), new Use(component.getName(), false, 1));
     }
 }

@@ -21,6 +21,8 @@ import org.tallystick.schema.RecordType;
  * rules may do.
  */
 public abstract class RecordContract implements Contract<Call<?>> {
+    private static final int MAX_TABLES = 255; // their numbers fit one byte, and begin with 1
+
     private final ContractId id;
     private final int version;
     private final RecordClasses classes = new RecordClasses();
@@ -85,7 +87,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     private <T> void register(Map<Class<?>, T> known, Class<?> type, Class<?> kind, T rule) {
-        requireOpen();
+        requireUnderConstruction();
         classes.record(type, true);
         classes.argument(type, kind);
         if (known.put(type, rule) != null) {
@@ -117,7 +119,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
 
     @SuppressWarnings("unchecked")
     private <K, V> StateMap<K, V> table(String name, Class<K> key, Class<V> value, boolean listed) {
-        requireOpen();
+        requireUnderConstruction();
         FieldType keys = classes.of(key, true);
         FieldType values = classes.of(value, false);
         if (values instanceof RecordType record) {
@@ -127,22 +129,22 @@ public abstract class RecordContract implements Contract<Call<?>> {
             throw new IllegalArgumentException("the keys of table " + name + " can have " + keys.maxSize()
                     + " bytes; at most " + (CallContext.MAX_KEY - 1) + " are possible");
         }
-        if (tables.size() == 255
-                || tables.stream().anyMatch(table -> table.name().equals(name))) {
+        boolean isNameTaken = tables.stream().anyMatch(table -> table.name().equals(name));
+        if (tables.size() == MAX_TABLES || isNameTaken) {
             throw new IllegalArgumentException("a contract has at most 255 tables, each with another name: " + name);
         }
         tables.add(new ContractSchema.Table(name, keys, values, listed));
-        List<ValueCodec<Object>> parts = new ArrayList<>();
+        List<ValueCodec<Object>> keyFields = new ArrayList<>();
         if (keys instanceof RecordType record) {
-            record.fields()
-                    .forEach(field -> parts.add(
-                            (ValueCodec<Object>) ValueCodec.of(field.type(), classes, name + "." + field.name())));
+            for (RecordType.Field field : record.fields()) {
+                keyFields.add((ValueCodec<Object>) ValueCodec.of(field.type(), classes, name + "." + field.name()));
+            }
         }
         return new StateMap<>(
                 tables.size(),
                 (ValueCodec<K>) ValueCodec.of(keys, classes, "key of " + name),
                 (ValueCodec<V>) ValueCodec.of(values, classes, "value of " + name),
-                parts,
+                keyFields,
                 listed);
     }
 
@@ -153,7 +155,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         }
     }
 
-    private void requireOpen() {
+    private void requireUnderConstruction() {
         if (codec != null) {
             throw new IllegalStateException(
                     "calls, queries and tables are registered in the constructor of a contract");
@@ -166,16 +168,14 @@ public abstract class RecordContract implements Contract<Call<?>> {
      * @throws IllegalArgumentException when the contract is impossible, with the field and the limit
      */
     public final ContractCodec codec() {
-        ContractCodec made = codec;
-        if (made == null) {
+        if (codec == null) { // made at first use, as the constructor of the subclass must have finished
             synchronized (this) {
-                made = codec == null
-                        ? new ContractCodec(this, classes, rules.keySet(), answers.keySet(), tables)
-                        : codec;
-                codec = made;
+                if (codec == null) {
+                    codec = new ContractCodec(this, classes, rules.keySet(), answers.keySet(), tables);
+                }
             }
         }
-        return made;
+        return codec;
     }
 
     @Override
@@ -210,7 +210,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @Override
     public final Bytes execute(Call<?> call, CallContext context) throws ContractRevert {
         Rule<Object, Object> rule = rules.get(call.getClass());
-        return codec().encodeAnswer(call, reverting(() -> rule.apply(call, context)));
+        return codec().encodeAnswer(call, encodingReverts(() -> rule.apply(call, context)));
     }
 
     @Override
@@ -227,19 +227,23 @@ public abstract class RecordContract implements Contract<Call<?>> {
     /** Answers a query without encoding it. */
     @SuppressWarnings("unchecked")
     public final <R> R answer(Query<R> query, StateReader state) throws ContractRevert {
-        return (R) reverting(() -> answers.get(query.getClass()).apply(query, state));
+        return (R) encodingReverts(() -> answers.get(query.getClass()).apply(query, state));
     }
 
     private interface Step {
         Object run() throws ContractRevert;
     }
 
-    /** Gives every reason to revert the form of the receipt. */
-    private Object reverting(Step step) throws ContractRevert {
+    /**
+     * Runs a rule, and encodes the reason of a revert for the receipt. An amount that is out of range becomes a revert
+     * too.
+     */
+    private Object encodingReverts(Step step) throws ContractRevert {
         try {
             return step.run();
         } catch (ContractRevert e) {
-            throw e.contract().isPresent() ? e : codec().encode(e);
+            boolean isFromAnotherContract = e.contract().isPresent(); // which has encoded it
+            throw isFromAnotherContract ? e : codec().encode(e);
         } catch (Amount.OutOfRangeException e) {
             Reason reason = e.isBelowZero()
                     ? new AmountBelowZero(e.first(), e.second())

@@ -23,14 +23,14 @@ public final class StateMap<K, V> {
     private final int number;
     private final ValueCodec<K> keys;
     private final ValueCodec<V> values;
-    private final List<ValueCodec<Object>> parts;
+    private final List<ValueCodec<Object>> keyFields;
     private final Optional<KeyIndex> index;
 
-    StateMap(int number, ValueCodec<K> keys, ValueCodec<V> values, List<ValueCodec<Object>> parts, boolean listed) {
+    StateMap(int number, ValueCodec<K> keys, ValueCodec<V> values, List<ValueCodec<Object>> keyFields, boolean listed) {
         this.number = number;
         this.keys = keys;
         this.values = values;
-        this.parts = parts;
+        this.keyFields = keyFields;
         this.index = listed ? Optional.of(new KeyIndex(number)) : Optional.empty();
     }
 
@@ -113,10 +113,11 @@ public final class StateMap<K, V> {
         public Slice under(Object... fields) {
             CanonicalWriter out = new CanonicalWriter(80).u8(number);
             for (int i = 0; i < fields.length; i++) {
-                if (i == parts.size()) {
-                    throw new IllegalArgumentException("a key has " + parts.size() + " fields, not " + fields.length);
+                if (i == keyFields.size()) {
+                    throw new IllegalArgumentException(
+                            "a key has " + keyFields.size() + " fields, not " + fields.length);
                 }
-                parts.get(i).write(fields[i], out);
+                keyFields.get(i).write(fields[i], out);
             }
             return new Slice(state, out.toBytes(), after);
         }

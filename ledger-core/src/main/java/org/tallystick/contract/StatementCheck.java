@@ -8,36 +8,37 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.StatementRejected.Cause;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
 /** Decides whether a signed statement counts for a call. */
 record StatementCheck(Signed<?> signed, ContractCodec codec, CallContext context) {
+    /** The second byte of the keys of used numbers. An index has its table's number there, which is never 0. */
+    private static final int USED_NUMBERS = 0;
+
+    /** Uses up the statement's number, or reverts with {@link StatementRejected}. The costly signatures are checked last. */
     void accept() throws ContractRevert {
         Statement statement = signed.statement();
         require(signed.ledger().equals(context.chainId()), Cause.OTHER_LEDGER);
         require(signed.contract().equals(codec.schema().contract().name()), Cause.OTHER_CONTRACT);
         require(!context.timestamp().isAfter(statement.validUntil()), Cause.EXPIRED);
-        require(
-                statement
-                        .submitter()
-                        .filter(only -> !only.equals(context.sender()))
-                        .isEmpty(),
-                Cause.OTHER_SUBMITTER);
-        // Table 0 of a contract is the library's own; indexes begin with another byte there.
-        Bytes number = new CanonicalWriter(42)
-                .u8(0)
-                .u8(0)
-                .hash(signed.signer().hash())
-                .i64(statement.number())
-                .toBytes();
-        require(context.get(number).isEmpty(), Cause.ALREADY_USED);
+        require(statement.submitter().map(context.sender()::equals).orElse(true), Cause.OTHER_SUBMITTER);
+        Bytes usedKey = usedKey();
+        require(context.get(usedKey).isEmpty(), Cause.ALREADY_USED);
         requireSignatures();
-        context.put(
-                number,
-                new CanonicalWriter(8)
-                        .i64(statement.validUntil().toEpochMilli())
-                        .toBytes());
+        long validUntil = statement.validUntil().toEpochMilli();
+        context.put(usedKey, new CanonicalWriter(Long.BYTES).i64(validUntil).toBytes());
+    }
+
+    /** The state key that marks the signer's number as used. */
+    private Bytes usedKey() {
+        return new CanonicalWriter(2 + Hash.SIZE + Long.BYTES)
+                .u8(KeyIndex.LIBRARY_TABLE)
+                .u8(USED_NUMBERS)
+                .hash(signed.signer().hash())
+                .i64(signed.statement().number())
+                .toBytes();
     }
 
     private void requireSignatures() throws ContractRevert {
@@ -45,10 +46,10 @@ record StatementCheck(Signed<?> signed, ContractCodec codec, CallContext context
         Set<PublicKey> keys = new HashSet<>();
         for (TransactionSignature signature : signed.signatures()) {
             PublicKey key = signature.key();
-            boolean own = account.isPresent()
+            boolean isSignersKey = account.isPresent()
                     ? account.get().keys().contains(key)
                     : AccountCodec.idOf(key).equals(signed.signer());
-            require(own, Cause.FOREIGN_KEY);
+            require(isSignersKey, Cause.FOREIGN_KEY);
             keys.add(key);
         }
         require(keys.size() >= account.map(AccountRecord::threshold).orElse(1), Cause.TOO_FEW_SIGNATURES);

@@ -6,35 +6,35 @@ package org.tallystick.contract;
 public record StatementRejected(Cause cause) implements Reason {
     /** What is wrong with a statement. */
     public enum Cause {
-        /** In words: it was signed for another ledger. */
+        /** Its chain id is that of another ledger. */
         @Label(in = "en", value = "it was signed for another ledger")
         @Label(in = "nl", value = "hij is voor een ander grootboek ondertekend")
         OTHER_LEDGER,
-        /** In words: it was signed for something else. */
+        /** It names another contract. */
         @Label(in = "en", value = "it was signed for something else")
         @Label(in = "nl", value = "hij is voor iets anders ondertekend")
         OTHER_CONTRACT,
-        /** In words: its time is over. */
+        /** The block's time is after {@link Statement#validUntil()}. */
         @Label(in = "en", value = "its time is over")
         @Label(in = "nl", value = "de tijd ervan is voorbij")
         EXPIRED,
-        /** In words: only another account may submit it. */
+        /** The sender is not its {@link Statement#submitter()}. */
         @Label(in = "en", value = "only another account may submit it")
         @Label(in = "nl", value = "alleen een ander account mag hem indienen")
         OTHER_SUBMITTER,
-        /** In words: it was used before. */
+        /** The contract has accepted a statement with this signer and {@link Statement#number()} before. */
         @Label(in = "en", value = "it was used before")
         @Label(in = "nl", value = "hij is al gebruikt")
         ALREADY_USED,
-        /** In words: it was signed with a key that does not belong to the account. */
+        /** A key that signed is not among the account's present keys. */
         @Label(in = "en", value = "it was signed with a key that does not belong to the account")
         @Label(in = "nl", value = "hij is ondertekend met een sleutel die niet bij het account hoort")
         FOREIGN_KEY,
-        /** In words: signatures are missing. */
+        /** Fewer different keys signed than the account's threshold. */
         @Label(in = "en", value = "signatures are missing")
         @Label(in = "nl", value = "er ontbreken handtekeningen")
         TOO_FEW_SIGNATURES,
-        /** In words: a signature is wrong. */
+        /** A signature does not verify. */
         @Label(in = "en", value = "a signature is wrong")
         @Label(in = "nl", value = "een handtekening klopt niet")
         WRONG_SIGNATURE

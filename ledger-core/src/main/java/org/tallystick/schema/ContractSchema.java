@@ -35,7 +35,8 @@ public record ContractSchema(
         List<RecordType> reasons,
         List<Table> tables,
         SortedMap<String, SortedMap<String, String>> labels) {
-    private static final Pattern VALUE = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
+    /** A path in braces, as group 2. Group 1 is the quotation mark that a label may have on both sides of it. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
 
     /** A call or query, and the type of its answer. */
     public record Operation(RecordType type, FieldType answer) {}
@@ -106,9 +107,11 @@ public record ContractSchema(
 
     /** The label of a path in a language, or else in English. */
     public Optional<String> label(String path, String language) {
-        String text = labels.getOrDefault(language, new TreeMap<>()).get(path);
-        return Optional.ofNullable(
-                text == null ? labels.getOrDefault("en", new TreeMap<>()).get(path) : text);
+        return labelIn(language, path).or(() -> labelIn("en", path));
+    }
+
+    private Optional<String> labelIn(String language, String path) {
+        return Optional.ofNullable(labels.get(language)).map(texts -> texts.get(path));
     }
 
     /** What people read for the reason with which this contract reverted a call. */
@@ -125,28 +128,36 @@ public record ContractSchema(
         if (label.isEmpty()) {
             return value.toString();
         }
-        return SafeText.line(VALUE.matcher(label.get()).replaceAll(place -> {
-            String text = shown(value, place.group(2), language);
-            String quote = text.startsWith("\"") ? "" : place.group(1); // not the label's quotes and the text's own
+        return SafeText.line(PLACEHOLDER.matcher(label.get()).replaceAll(placeholder -> {
+            String text = shown(value, placeholder.group(2), language);
+            String quote =
+                    text.startsWith("\"") ? "" : placeholder.group(1); // a text that is quoted gets no second pair
             return Matcher.quoteReplacement(quote + text + quote);
         }));
     }
 
-    private String shown(RecordValue value, String name, String language) {
-        for (int i = 0; i < value.values().size(); i++) {
-            RecordType.Field field = value.type().fields().get(i);
-            if (name.startsWith(field.name() + ".") && value.values().get(i) instanceof RecordValue nested) {
-                return shown(nested, name.substring(field.name().length() + 1), language);
-            } else if (field.name().equals(name)) {
-                Object shown = value.values().get(i);
-                String text = shown instanceof Optional<?> maybe
-                        ? maybe.map(RecordValue::show).orElse("-")
-                        : RecordValue.show(shown);
-                return field.type() instanceof FieldType.Choice choice
-                        ? label(choice.name() + "." + text, language).orElse(text)
-                        : text;
+    /** The text for a path such as {@code terms.until}; the placeholder itself if the record has no such field. */
+    private String shown(RecordValue record, String path, String language) {
+        for (int i = 0; i < record.values().size(); i++) {
+            RecordType.Field field = record.type().fields().get(i);
+            Object value = record.values().get(i);
+            String prefix = field.name() + ".";
+            if (path.startsWith(prefix) && value instanceof RecordValue nested) {
+                return shown(nested, path.substring(prefix.length()), language);
+            } else if (field.name().equals(path)) {
+                return shownValue(field.type(), value, language);
             }
         }
-        return "{" + name + "}";
+        return "{" + path + "}";
+    }
+
+    private String shownValue(FieldType type, Object value, String language) {
+        String text = value instanceof Optional<?> maybe
+                ? maybe.map(RecordValue::show).orElse("-")
+                : RecordValue.show(value);
+        if (type instanceof FieldType.Choice choice) {
+            return label(choice.name() + "." + text, language).orElse(text);
+        }
+        return text;
     }
 }

@@ -70,11 +70,11 @@ public sealed interface FieldType
 
         @Override
         public long maxSize() {
-            return maxBytes + 1L;
+            return maxBytes + 1L; // a zero byte ends it
         }
     }
 
-    /** Bytes. */
+    /** At most {@code maxBytes} arbitrary bytes; the limit is from 1 to {@link #MAX_LENGTH}. */
     record Data(int maxBytes) implements FieldType {
         /** Checks the bounds. */
         public Data {
@@ -83,7 +83,7 @@ public sealed interface FieldType
 
         @Override
         public long maxSize() {
-            return maxBytes + 2L;
+            return maxBytes + 2L; // the length comes first
         }
     }
 
@@ -96,11 +96,11 @@ public sealed interface FieldType
 
         @Override
         public long maxSize() {
-            return of.maxSize() + 1;
+            return of.maxSize() + 1; // a flag comes first
         }
     }
 
-    /** A list. */
+    /** A list of at most {@code maxItems} values of one type; the limit is from 1 to {@link #MAX_LENGTH}. */
     record Sequence(FieldType of, int maxItems) implements FieldType {
         /** Checks the bounds. */
         public Sequence {
@@ -112,11 +112,11 @@ public sealed interface FieldType
 
         @Override
         public long maxSize() {
-            return Math.min(1L << 40, 2 + maxItems * of.maxSize());
+            return Math.min(RecordType.SIZE_CEILING, 2 + maxItems * of.maxSize()); // the length comes first
         }
     }
 
-    /** One of some names. A later version of the contract may add names at the end. */
+    /** An enum of 1 to 255 names. A later version of the contract may add names at the end. */
     record Choice(String name, List<String> values) implements FieldType {
         /** Checks the number of values. */
         public Choice {
@@ -136,7 +136,7 @@ public sealed interface FieldType
         }
     }
 
-    /** One of some records, whose name stands before its fields. */
+    /** A choice between records, as of a sealed interface. The record's name is encoded before its fields. */
     record Variant(List<RecordType> options) implements FieldType {
         /** Copies the list. */
         public Variant {

@@ -13,6 +13,9 @@ import java.util.Set;
  * @param fields at most {@link #MAX_FIELDS}
  */
 public record RecordType(String name, List<Field> fields) implements FieldType {
+    /** Where {@link #maxSize()} stops counting, so that nested lists cannot overflow it. */
+    static final long SIZE_CEILING = 1L << 40;
+
     /** The most fields of a record. */
     public static final int MAX_FIELDS = 64;
 
@@ -61,7 +64,7 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
     @Override
     public long maxSize() {
         return Math.min(
-                1L << 40,
+                SIZE_CEILING,
                 fields.stream().mapToLong(field -> field.type().maxSize()).sum());
     }
 }

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.tallystick.model.SafeText;
 
 /**
- * A record where its Java class is not known. A field of another record holds a value of this class too, one of an enum its
- * name, and every other what a Java class would hold.
+ * A record whose Java class is not known. A nested record is a {@code RecordValue} too, and the value of an enum is its
+ * name. Every other field holds what it would hold in the Java class.
  *
  * @param type the type
  * @param values of its fields, in order

@@ -85,13 +85,12 @@ public final class SchemaDecoder {
             return Optional.empty();
         }
         Table table = schema.tables().get(number - 1);
-        Object decoded = decode(table.key(), "key of " + table.name(), key.slice(1, key.size() - 1));
-        return Optional.of(new Entry(
-                table,
-                decoded,
-                value.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(decode(table.value(), "value of " + table.name(), value.get()))));
+        Object decodedKey = decode(table.key(), "key of " + table.name(), key.slice(1, key.size() - 1));
+        if (value.isEmpty()) {
+            return Optional.of(new Entry(table, decodedKey, Optional.empty()));
+        }
+        Object decodedValue = decode(table.value(), "value of " + table.name(), value.get());
+        return Optional.of(new Entry(table, decodedKey, Optional.of(decodedValue)));
     }
 
     private RecordType find(List<RecordType> types, String name) throws MalformedException {
@@ -105,6 +104,7 @@ public final class SchemaDecoder {
         return CanonicalReader.whole(encoded, what, codec(type, what)::read);
     }
 
+    /** The name {@code what} is also the key of the cache, so each type must have a name of its own. */
     private ValueCodec<?> codec(FieldType type, String what) {
         return codecs.computeIfAbsent(what, unused -> ValueCodec.of(type, Binding.GENERIC, what));
     }

@@ -19,7 +19,7 @@ import org.tallystick.schema.ContractSchema.Table;
 
 /** The JSON form of a schema. Records and enums stand once, by name, under {@code types}. */
 final class SchemaJson {
-    private static final int MAX = 10_000;
+    private static final int MAX_ITEMS = 10_000;
     private static final int MAX_DEPTH = 16;
     private static final int MAX_USES = 10_000;
 
@@ -34,8 +34,8 @@ final class SchemaJson {
         all.put("version", schema.version());
         all.put("calls", json.operations(schema.calls()));
         all.put("queries", json.operations(schema.queries()));
-        all.put("events", schema.events().stream().map(json::name).toList());
-        all.put("reasons", schema.reasons().stream().map(json::name).toList());
+        all.put("events", schema.events().stream().map(json::define).toList());
+        all.put("reasons", schema.reasons().stream().map(json::define).toList());
         all.put("tables", schema.tables().stream().map(json::table).toList());
         all.put("types", json.types);
         all.put("labels", schema.labels());
@@ -44,7 +44,7 @@ final class SchemaJson {
 
     private List<Object> operations(List<Operation> operations) {
         return operations.stream()
-                .<Object>map(operation -> object("name", name(operation.type()), "answer", type(operation.answer())))
+                .<Object>map(operation -> object("name", define(operation.type()), "answer", type(operation.answer())))
                 .toList();
     }
 
@@ -53,8 +53,8 @@ final class SchemaJson {
                 "name", table.name(), "key", type(table.key()), "value", type(table.value()), "listed", table.listed());
     }
 
-    /** The name of a record, which is written under it. */
-    private String name(RecordType record) {
+    /** Adds a record's fields to {@link #types}, and returns the name by which the schema refers to it. */
+    private String define(RecordType record) {
         List<Object> fields = new ArrayList<>();
         for (RecordType.Field field : record.fields()) {
             Map<String, Object> entry = object("name", field.name());
@@ -83,12 +83,12 @@ final class SchemaJson {
                     "type",
                     "named",
                     "of",
-                    variant.options().stream().map(this::name).toList());
+                    variant.options().stream().map(this::define).toList());
         } else if (type instanceof FieldType.Choice choice) {
             types.put(choice.name(), choice.values());
             return object("type", choice.name());
         } else if (type instanceof RecordType record) {
-            return object("type", name(record));
+            return object("type", define(record));
         }
         return object("type", type.toString());
     }
@@ -120,10 +120,10 @@ final class SchemaJson {
         return schema;
     }
 
-    private static JsonNode member(Map<String, JsonNode> in, String name) throws MalformedException {
-        JsonNode found = in.get(name);
+    private static JsonNode member(Map<String, JsonNode> members, String name) throws MalformedException {
+        JsonNode found = members.get(name);
         if (found == null) {
-            throw new MalformedException("a schema needs the name " + name + "; it has " + in.keySet());
+            throw new MalformedException("a schema needs the name " + name + "; it has " + members.keySet());
         }
         return found;
     }
@@ -131,7 +131,7 @@ final class SchemaJson {
     /** Finds types by their names. */
     private static final class Reader {
         private final Map<String, JsonNode> types;
-        private int uses; // of records: a few types that use one another many times would take for ever
+        private int uses; // of records; bounded, as a few types that use one another can expand exponentially
 
         Reader(Map<String, JsonNode> types) {
             this.types = types;
@@ -139,7 +139,7 @@ final class SchemaJson {
 
         List<Operation> operations(JsonNode list) throws MalformedException {
             List<Operation> operations = new ArrayList<>();
-            for (JsonNode item : list.list(MAX)) {
+            for (JsonNode item : list.list(MAX_ITEMS)) {
                 operations.add(new Operation(
                         record(member(item.members(), "name"), 0), type(member(item.members(), "answer"), 0)));
             }
@@ -148,13 +148,13 @@ final class SchemaJson {
 
         List<Table> tables(JsonNode list) throws MalformedException {
             List<Table> tables = new ArrayList<>();
-            for (JsonNode item : list.list(MAX)) {
-                Map<String, JsonNode> in = item.members();
+            for (JsonNode item : list.list(MAX_ITEMS)) {
+                Map<String, JsonNode> members = item.members();
                 tables.add(new Table(
-                        member(in, "name").text(),
-                        type(member(in, "key"), 0),
-                        type(member(in, "value"), 0),
-                        member(in, "listed").truth()));
+                        member(members, "name").text(),
+                        type(member(members, "key"), 0),
+                        type(member(members, "value"), 0),
+                        member(members, "listed").truth()));
             }
             return tables;
         }
@@ -165,7 +165,7 @@ final class SchemaJson {
 
         private List<RecordType> records(JsonNode names, int depth) throws MalformedException {
             List<RecordType> records = new ArrayList<>();
-            for (JsonNode name : names.list(MAX)) {
+            for (JsonNode name : names.list(MAX_ITEMS)) {
                 records.add(record(name, depth));
             }
             return records;
@@ -178,36 +178,40 @@ final class SchemaJson {
             }
             List<RecordType.Field> fields = new ArrayList<>();
             for (JsonNode item : member(types, name.text()).list(RecordType.MAX_FIELDS)) {
-                Map<String, JsonNode> in = item.members();
+                Map<String, JsonNode> members = item.members();
                 fields.add(new RecordType.Field(
-                        member(in, "name").text(),
+                        member(members, "name").text(),
                         type(item, depth + 1),
-                        in.containsKey("published"),
-                        in.containsKey("unit") ? Optional.of(in.get("unit").text()) : Optional.empty()));
+                        members.containsKey("published"),
+                        members.containsKey("unit")
+                                ? Optional.of(members.get("unit").text())
+                                : Optional.empty()));
             }
             return new RecordType(name.text(), fields);
         }
 
         private FieldType type(JsonNode node, int depth) throws MalformedException {
-            Map<String, JsonNode> in = node.members();
-            JsonNode name = member(in, "type");
+            Map<String, JsonNode> members = node.members();
+            JsonNode name = member(members, "type");
             return switch (name.text()) {
-                case "text" -> new FieldType.Text(member(in, "max").natural());
-                case "bytes" -> new FieldType.Data(member(in, "max").natural());
-                case "optional" -> new FieldType.Maybe(type(member(in, "of"), depth));
+                case "text" -> new FieldType.Text(member(members, "max").natural());
+                case "bytes" -> new FieldType.Data(member(members, "max").natural());
+                case "optional" -> new FieldType.Maybe(type(member(members, "of"), depth));
                 case "list" ->
                     new FieldType.Sequence(
-                            type(member(in, "of"), depth), member(in, "max").natural());
-                case "named" -> new FieldType.Variant(records(member(in, "of"), depth));
+                            type(member(members, "of"), depth),
+                            member(members, "max").natural());
+                case "named" -> new FieldType.Variant(records(member(members, "of"), depth));
                 default -> named(name, depth);
             };
         }
 
+        /** A basic type, or a record or enum of the schema. An enum is a list of texts, a record one of objects. */
         private FieldType named(JsonNode name, int depth) throws MalformedException {
             if (!types.containsKey(name.text())) {
                 return name.make(() -> FieldType.Basic.valueOf(name.text().toUpperCase(Locale.ROOT)));
             }
-            List<JsonNode> items = types.get(name.text()).list(MAX);
+            List<JsonNode> items = types.get(name.text()).list(MAX_ITEMS);
             if (items.isEmpty() || items.get(0).value() instanceof Map) {
                 return record(name, depth);
             }

@@ -82,25 +82,17 @@ public final class ValueJson {
             return type instanceof FieldType.Data ? Bytes.fromHex(text) : text;
         }
         try {
-            int colon = Math.max(0, text.lastIndexOf(':'));
+
             return switch (basic) {
                 case LONG -> Long.valueOf(text);
                 case INT -> Integer.valueOf(text);
                 case AMOUNT -> Amount.of(Long.parseLong(text));
-                case INSTANT -> colon > 0 ? Instant.parse(text) : Instant.ofEpochMilli(Long.parseLong(text));
+                case INSTANT -> parseInstant(text);
                 case HASH -> Hash.fromHex(text);
                 case ACCOUNT -> AccountId.fromHex(text);
                 case KEY -> PublicKey.parse(text);
-                case SIGNATURE ->
-                    new TransactionSignature(
-                            PublicKey.parse(text.substring(0, colon)),
-                            Bytes.fromHex(text.substring(colon).replace(":", "")));
-                case BOOLEAN, NOTHING -> {
-                    if (!text.equals("true") && !text.equals("false")) {
-                        throw new IllegalArgumentException("expected true or false");
-                    }
-                    yield Boolean.valueOf(text);
-                }
+                case SIGNATURE -> parseSignature(text);
+                case BOOLEAN, NOTHING -> parseBoolean(text);
             };
         } catch (NumberFormatException | DateTimeException e) {
             String wanted = basic == FieldType.Basic.INSTANT
@@ -108,5 +100,24 @@ public final class ValueJson {
                     : "a value of the type " + basic;
             throw new IllegalArgumentException("expected " + wanted, e);
         }
+    }
+
+    /** A date with its time, which has colons, or else milliseconds since 1970. */
+    private static Instant parseInstant(String text) {
+        return text.lastIndexOf(':') > 0 ? Instant.parse(text) : Instant.ofEpochMilli(Long.parseLong(text));
+    }
+
+    /** {@code KEY:HEX}. Without a colon the key is empty, and is rejected. */
+    private static TransactionSignature parseSignature(String text) {
+        int colon = Math.max(0, text.lastIndexOf(':'));
+        PublicKey key = PublicKey.parse(text.substring(0, colon));
+        return new TransactionSignature(key, Bytes.fromHex(text.substring(colon + 1)));
+    }
+
+    private static Boolean parseBoolean(String text) {
+        if (!text.equals("true") && !text.equals("false")) {
+            throw new IllegalArgumentException("expected true or false");
+        }
+        return Boolean.valueOf(text);
     }
 }

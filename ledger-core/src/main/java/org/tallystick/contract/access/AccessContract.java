@@ -14,7 +14,6 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
@@ -52,14 +51,6 @@ public final class AccessContract extends RecordContract {
     /** An amount that covers all others. */
     public static final Amount ANY_AMOUNT = Amount.of(Long.MAX_VALUE);
 
-    private static final List<String> UNSTOPPABLE = List.of(
-            ID.name(),
-            GovernanceContract.ID.name(),
-            AccountsContract.ID.name(),
-            "attachments",
-            Genesis.MEMBERS_CONTRACT.name(),
-            Genesis.REGISTRY_CONTRACT.name());
-
     /** How many holders one answer lists. */
     public static final int MAX_HOLDERS = 100;
 
@@ -93,7 +84,8 @@ public final class AccessContract extends RecordContract {
         public static final Terms UNLIMITED = new Terms(Optional.empty(), ANY_AMOUNT);
 
         boolean cover(Amount amount, Instant now) {
-            return amount.compareTo(upTo) <= 0 && until.stream().noneMatch(end -> !now.isBefore(end));
+            boolean hasEnded = until.isPresent() && !now.isBefore(until.get());
+            return amount.compareTo(upTo) <= 0 && !hasEnded;
         }
     }
 
@@ -228,7 +220,7 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "Dit is stilgelegd tot {until}. Reden: {reason}.")
     public record Stopped(@MaxBytes(32) String reason, Instant until) implements Reason {}
 
-    /** The contract cannot be stopped, or not for so long. */
+    /** The contract cannot be stopped, or the end is not within {@link #MAX_STOP} from now. */
     @Label(in = "en", value = "A stop ends within 30 days, and the contracts that govern the ledger cannot stop.")
     @Label(in = "nl", value = "Een stop eindigt binnen 30 dagen, en bestuurscontracten kunnen niet stoppen.")
     public record CannotStop() implements Reason {}
@@ -300,7 +292,7 @@ public final class AccessContract extends RecordContract {
     private final StateMap<Target, Stops> stops = lookup("stops", Target.class, Stops.class);
     private final StateMap<Holder, RoleBasis> bases = lookup("bases", Holder.class, RoleBasis.class);
 
-    /** Without state of its own. */
+    /** Makes the contract. An instance keeps no state, and is safe for use by several threads. */
     public AccessContract() {
         super(ID.name(), VERSION);
         act(Grant.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), false));
@@ -318,35 +310,20 @@ public final class AccessContract extends RecordContract {
             admins.put(context, new Role(set.role()), set.admin());
             context.emit(new AdminRoleSet(set.role(), set.admin()));
         });
-        act(Stop.class, this::stop);
-        act(Resume.class, (resume, context) -> {
-            requireStopper(context, resume.veto().organisation());
-            String organisation = resume.veto().organisation();
-            requireCall(context, resume.veto().contract(), "");
-            setRequests(
-                    context,
-                    resume.veto(),
-                    requests(context, resume.veto().contract()).stream()
-                            .filter(request -> !request.organisation().equals(organisation))
-                            .toList());
-            context.emit(new StopEnded(resume.veto()));
+        query(RequireRole.class, (ask, state) -> {
+            requireRole(state, ask.account(), ask.role(), ask.scope(), ask.amount(), ask.at());
+            return null;
         });
-        query(StopRequestsFor.class, (ask, state) -> requests(state, ask.contract()));
+        query(SponsorOf.class, (ask, state) -> sponsor(state, ask.role()));
+        query(HoldersOf.class, this::holdersOf);
 
+        StopRules stopRules = new StopRules(this, requests, stops);
+        act(Stop.class, stopRules::stop);
+        act(Resume.class, stopRules::resume);
+        query(StopRequestsFor.class, (ask, state) -> stopRules.requestsFor(state, ask.contract()));
         query(RequireRunning.class, (ask, state) -> {
             stops(state, ask.contract()).requireRunning(ask.call(), ask.at());
             return null;
-        });
-        query(RequireRole.class, (ask, state) -> {
-            require(state, ask.account(), ask.role(), ask.scope(), ask.amount(), ask.at());
-            return null;
-        });
-        query(SponsorOf.class, (of, state) -> sponsor(state, of.role()));
-        query(HoldersOf.class, (of, state) -> {
-            StateMap<Holder, Terms>.Slice all = holders.entries(state).under(of.role());
-            return of.after().map(all::after).orElse(all).first(MAX_HOLDERS).stream()
-                    .map(entry -> new Held(entry.key(), entry.value(), hasLapsed(state, entry.key())))
-                    .toList();
         });
     }
 
@@ -360,15 +337,17 @@ public final class AccessContract extends RecordContract {
     }
 
     private void grant(CallContext context, Holder holder, Terms terms, boolean asGuest) throws ContractRevert {
-        require(!asGuest || !holder.role().equals(STOPPER), new NotOfOrganisation(holder.account(), holder.scope()));
+        boolean isGuestStopper = asGuest && holder.role().equals(STOPPER);
+        require(!isGuestStopper, new NotOfOrganisation(holder.account(), holder.scope()));
         // The sender's own role must last as long, or it could outlive its end through the one that it grants.
         Instant end = terms.until().orElse(Instant.MAX);
-        Instant last = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
-        requireAdmin(context, holder, terms.upTo(), last);
+        Instant lastMoment = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
+        requireAdmin(context, holder, terms.upTo(), lastMoment);
         if (holder.role().equals(ROOT) || holder.role().equals(STOPPER)) {
             requireGovernors(context); // else one admin could outrun a revocation, or speak for two organisations
         }
-        if (((SystemContext) context).hasCall(Genesis.MEMBERS_CONTRACT.name(), "")) {
+        boolean ledgerHasMembers = ((SystemContext) context).hasCall(Genesis.MEMBERS_CONTRACT.name(), "");
+        if (ledgerHasMembers) {
             RoleBasis basis =
                     asGuest ? RoleBasis.ofSponsor(context, context.sender()) : RoleBasis.ofMember(context, holder);
             bases.put(context, holder, basis);
@@ -377,11 +356,18 @@ public final class AccessContract extends RecordContract {
         context.emit(new Granted(holder, terms));
     }
 
-    private boolean holds(StateReader state, Holder holder, Amount amount, Instant now) {
-        return holders.get(state, holder)
-                        .filter(terms -> terms.cover(amount, now))
-                        .isPresent()
-                && !hasLapsed(state, holder);
+    private List<Held> holdersOf(HoldersOf ask, StateReader state) {
+        StateMap<Holder, Terms>.Slice ofRole = holders.entries(state).under(ask.role());
+        StateMap<Holder, Terms>.Slice remaining = ask.after().map(ofRole::after).orElse(ofRole);
+        return remaining.first(MAX_HOLDERS).stream()
+                .map(entry -> new Held(entry.key(), entry.value(), hasLapsed(state, entry.key())))
+                .toList();
+    }
+
+    /** Whether an account has a role in exactly this scope, for an amount and at a time. */
+    boolean holds(StateReader state, Holder holder, Amount amount, Instant now) {
+        Optional<Terms> terms = holders.get(state, holder);
+        return terms.isPresent() && terms.get().cover(amount, now) && !hasLapsed(state, holder);
     }
 
     /** The widest scope decides, or the admin of a narrow one could make another's guest its own. */
@@ -392,64 +378,15 @@ public final class AccessContract extends RecordContract {
                 .reduce((narrower, wider) -> wider)
                 .flatMap(holder -> bases.get(state, holder))
                 .map(RoleBasis::account)
-                .filter(account -> !account.equals(ask.account()));
+                .filter(account -> !account.equals(ask.account())); // a member's role has the holder as its basis
     }
 
     private boolean hasLapsed(StateReader state, Holder holder) {
         return bases.get(state, holder).filter(basis -> basis.hasLapsed(state)).isPresent();
     }
 
-    private void stop(Stop call, CallContext context) throws ContractRevert {
-        requireStopper(context, call.veto().organisation());
-        boolean inAnothersName = context.sender().equals(GovernanceContract.ACCOUNT)
-                && !call.veto().organisation().isEmpty();
-        if (inAnothersName) { // its stoppers could take it back
-            throw new ContractRevert(
-                    new MissingRole(context.sender(), STOPPER, call.veto().organisation(), Amount.ZERO));
-        }
-        if (UNSTOPPABLE.contains(call.veto().contract())
-                || !call.halt().until().isAfter(context.timestamp())
-                || call.halt().until().isAfter(context.timestamp().plus(MAX_STOP))) {
-            throw new ContractRevert(new CannotStop());
-        }
-        requireCall(context, call.veto().contract(), call.halt().call());
-        String organisation = call.veto().organisation();
-        List<StopRequest> standing = Stops.standing(
-                requests(context, call.veto().contract()),
-                request -> isStopper(context, request.account(), request.organisation()),
-                context.timestamp());
-        StopRequest request = new StopRequest(organisation, context.sender(), call.halt());
-        setRequests(context, call.veto(), Stops.with(standing, request));
-        context.emit(new StopWanted(call.veto(), call.halt()));
-    }
-
-    private static void requireCall(CallContext context, String contract, String call) throws ContractRevert {
-        require(((SystemContext) context).hasCall(contract, call), new UnknownCall(contract, call));
-    }
-
-    private List<StopRequest> requests(StateReader state, String contract) {
-        return requests.get(state, new Target(contract)).map(StopRequests::all).orElse(List.of());
-    }
-
     private Stops stops(StateReader state, String contract) {
         return stops.get(state, new Target(contract)).orElse(Stops.NONE);
-    }
-
-    private void setRequests(CallContext context, Veto veto, List<StopRequest> all) {
-        Target target = new Target(veto.contract());
-        requests.put(context, target, new StopRequests(all));
-        stops.update(context, target, Stops.NONE, old -> old.after(all, context.timestamp()));
-    }
-
-    private boolean isStopper(CallContext context, AccountId account, String organisation) {
-        return account.equals(GovernanceContract.ACCOUNT)
-                || holds(context, new Holder(STOPPER, account, organisation), Amount.ZERO, context.timestamp());
-    }
-
-    private void requireStopper(CallContext context, String organisation) throws ContractRevert {
-        require(
-                isStopper(context, context.sender(), organisation),
-                new MissingRole(context.sender(), STOPPER, organisation, Amount.ZERO));
     }
 
     private static void requireGovernors(CallContext context) throws ContractRevert {
@@ -460,7 +397,7 @@ public final class AccessContract extends RecordContract {
     private void requireAdmin(CallContext context, Holder holder, Amount amount, Instant at) throws ContractRevert {
         if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
             String admin = admins.get(context, new Role(holder.role())).orElse(ROOT);
-            require(context, context.sender(), admin, holder.scope(), amount, at);
+            requireRole(context, context.sender(), admin, holder.scope(), amount, at);
         }
     }
 
@@ -475,13 +412,18 @@ public final class AccessContract extends RecordContract {
         }
     }
 
-    private void require(StateReader state, AccountId account, String role, String scope, Amount amount, Instant now)
+    /** Reverts unless an account has a role in a scope, or in a wider one. */
+    private void requireRole(
+            StateReader state, AccountId account, String role, String scope, Amount amount, Instant now)
             throws ContractRevert {
-        boolean has = (role.equals(ROOT) && account.equals(GovernanceContract.ACCOUNT))
-                || RoleNames.scopesCovering(scope).stream()
-                        .anyMatch(covering -> holds(state, new Holder(role, account, covering), amount, now));
-        if (!has) {
-            throw new ContractRevert(new MissingRole(account, role, scope, amount));
+        if (role.equals(ROOT) && account.equals(GovernanceContract.ACCOUNT)) {
+            return;
         }
+        for (String covering : RoleNames.scopesCovering(scope)) {
+            if (holds(state, new Holder(role, account, covering), amount, now)) {
+                return;
+            }
+        }
+        throw new ContractRevert(new MissingRole(account, role, scope, amount));
     }
 }

@@ -45,7 +45,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         return standing;
     }
 
-    /** A request for each call that this one stops together with another, until that stop ends. */
+    /** Cuts a request down: one part for each call that it stops together with another request, until that stop ends. */
     private static List<StopRequest> partsInForce(StopRequest request, List<StopRequest> all) {
         Halt halt = request.halt();
         SortedMap<String, Instant> ends = new TreeMap<>();
@@ -83,12 +83,14 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         }
     }
 
+    /** For how many milliseconds in all the contract, or a call of it, has been stopped up to a time. */
     long millisUntil(Instant now) {
         Instant end =
                 halts.stream().map(Halt::until).max(Comparator.naturalOrder()).orElse(since);
         return millisBefore + Math.max(0, earlier(end, now).toEpochMilli() - since.toEpochMilli());
     }
 
+    /** The stops that are in force once the requests have become these. */
     Stops after(List<StopRequest> requests, Instant now) {
         List<Halt> seconded = new ArrayList<>();
         for (StopRequest request : requests) {
@@ -102,6 +104,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         return new Stops(seconded, now, millisUntil(now));
     }
 
+    /** Whether another request supports this one. Only a request of the governors supports itself. */
     private static boolean seconds(StopRequest other, StopRequest request) {
         boolean independent = !other.organisation().equals(request.organisation())
                 && !other.account().equals(request.account());

@@ -180,6 +180,7 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
+    // "decided" is the newest configuration; "before" stays in force up to the boundary of the change in "scheduled".
     final StateValue<Governance> governors = value("governors", Governance.class);
     final StateValue<LedgerConfig> before = value("before", LedgerConfig.class);
     final StateValue<ScheduledChange> scheduled = value("scheduled", ScheduledChange.class);
@@ -210,12 +211,12 @@ public final class GovernanceContract extends RecordContract {
         });
         act(
                 Retract.class,
-                (call, context) ->
-                        dissent(call.proposer(), call.proposal(), open -> open.retractedBy(context.sender()), context));
+                (call, context) -> retractOrOppose(
+                        call.proposer(), call.proposal(), open -> open.retractedBy(context.sender()), context));
         act(
                 Oppose.class,
-                (call, context) ->
-                        dissent(call.proposer(), call.proposal(), open -> open.opposedBy(context.sender()), context));
+                (call, context) -> retractOrOppose(
+                        call.proposer(), call.proposal(), open -> open.opposedBy(context.sender()), context));
         act(Ready.class, this::ready);
         act(Execute.class, this::execute);
         act(Change.AddValidator.class, this::change);
@@ -246,7 +247,7 @@ public final class GovernanceContract extends RecordContract {
     private void change(Change change, CallContext context) throws ContractRevert {
         requireProposal(context);
         long epoch = GovernanceState.inForce(context, context.height()).epoch() + 1;
-        LedgerConfig next = outcome(decided.get(context).orElseThrow(), () -> List.of(change));
+        LedgerConfig next = applyOrRevert(decided.get(context).orElseThrow(), () -> List.of(change));
         ValidatorSet validators = new ValidatorSet(epoch, next.validators().validators());
         decided.set(context, new LedgerConfig(validators, next.parameters(), next.governance()));
     }
@@ -273,39 +274,39 @@ public final class GovernanceContract extends RecordContract {
         if (proposal.validUntil().isAfter(context.timestamp().plus(MAX_OPEN))) {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
-        outcome(GovernanceState.inForce(context, context.height()), proposal::changes);
+        applyOrRevert(GovernanceState.inForce(context, context.height()), proposal::changes); // only to check them
         drop(context, context.sender());
         OpenProposal open = new OpenProposal(
                 context.transactionId(), proposal, List.of(context.sender()), List.of(), Optional.empty());
         context.emit(new Proposed(open.id()));
-        executeIfDecided(count(open, context), context);
+        executeIfDecided(storeVotes(open, context), context);
         return open.id();
     }
 
     private void approve(Approve call, CallContext context) throws ContractRevert {
         requireGovernor(context);
-        OpenProposal open = open(call.proposer(), call.proposal(), context);
+        OpenProposal open = findOpen(call.proposer(), call.proposal(), context);
         if (!open.approvals().contains(context.sender())) {
             context.emit(new Approved(open.id()));
-            open = count(open.approvedBy(context.sender()), context);
+            open = storeVotes(open.approvedBy(context.sender()), context);
         }
         executeIfDecided(open, context);
     }
 
     /** Records a vote other than approval. By the proposer, it withdraws the proposal. */
-    private void dissent(AccountId proposer, Hash id, UnaryOperator<OpenProposal> vote, CallContext context)
+    private void retractOrOppose(AccountId proposer, Hash id, UnaryOperator<OpenProposal> vote, CallContext context)
             throws ContractRevert {
         requireGovernor(context);
-        OpenProposal open = open(proposer, id, context);
+        OpenProposal open = findOpen(proposer, id, context);
         if (proposer.equals(context.sender())) {
             drop(context, proposer);
         } else {
-            count(vote.apply(open), context);
+            storeVotes(vote.apply(open), context);
         }
     }
 
     /** Stores a proposal after a vote, and announces the beginning or the early end of its delay. */
-    private OpenProposal count(OpenProposal voted, CallContext context) {
+    private OpenProposal storeVotes(OpenProposal voted, CallContext context) {
         OpenProposal open = voted.countedAt(context.timestamp(), GovernanceState.governance(context));
         proposals.put(context, open.proposer(), open);
         if (voted.runsFrom().isPresent() && open.runsFrom().isEmpty()) {
@@ -322,26 +323,9 @@ public final class GovernanceContract extends RecordContract {
     private void ready(Ready call, CallContext context) throws ContractRevert {
         requireNothingUnderWay(context);
         Readiness readiness = call.readiness();
-        LedgerConfig now = GovernanceState.inForce(context, context.height());
         Candidate candidate = new Candidate(readiness.key(), readiness.node());
-        boolean expected = GovernanceState.proposals(context).stream()
-                .map(OpenProposal::proposal)
-                .filter(proposal -> isAlive(proposal, context))
-                .flatMap(
-                        proposal -> ConfigChanges.newcomers(now, ConfigChanges.apply(now, proposal.changes())).stream())
-                .anyMatch(newcomer -> Candidate.of(newcomer).equals(candidate));
-        if (!expected) {
-            throw new ContractRevert(new NotExpected(readiness.key()));
-        }
-        Duration left = Duration.between(context.timestamp(), readiness.validUntil());
-        Optional<Hash> there = context.blockHash(readiness.height());
-        if (left.isNegative()
-                || left.compareTo(Readiness.MAX_VALIDITY) > 0
-                || there.isEmpty()
-                || !there.get().equals(readiness.block())
-                || !context.verify(readiness.key(), readiness.message(context.chainId()), readiness.signature())) {
-            throw new ContractRevert(new NotReady());
-        }
+        require(isProposed(candidate, context), new NotExpected(readiness.key()));
+        require(isValid(readiness, context), new NotReady());
         readyUntil.put(context, candidate, readiness.validUntil());
         context.emit(new CaughtUp(readiness.key()));
         for (OpenProposal open : GovernanceState.proposals(context)) {
@@ -351,7 +335,30 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    private OpenProposal open(AccountId proposer, Hash id, CallContext context) throws ContractRevert {
+    private static boolean isProposed(Candidate candidate, CallContext context) {
+        LedgerConfig inForce = GovernanceState.inForce(context, context.height());
+        return GovernanceState.proposals(context).stream()
+                .map(OpenProposal::proposal)
+                .filter(proposal -> isAlive(proposal, context))
+                .flatMap(proposal -> newcomers(inForce, proposal).stream())
+                .anyMatch(newcomer -> Candidate.of(newcomer).equals(candidate));
+    }
+
+    /** The validators that must state that they are ready before a proposal can run. */
+    private static List<Validator> newcomers(LedgerConfig inForce, Proposal proposal) {
+        return ConfigChanges.newcomers(inForce, ConfigChanges.apply(inForce, proposal.changes()));
+    }
+
+    private static boolean isValid(Readiness readiness, CallContext context) {
+        Duration left = Duration.between(context.timestamp(), readiness.validUntil());
+        boolean isCurrent = !left.isNegative() && left.compareTo(Readiness.MAX_VALIDITY) <= 0;
+        boolean namesOwnBlock = context.blockHash(readiness.height()).equals(Optional.of(readiness.block()));
+        return isCurrent
+                && namesOwnBlock
+                && context.verify(readiness.key(), readiness.message(context.chainId()), readiness.signature());
+    }
+
+    private OpenProposal findOpen(AccountId proposer, Hash id, CallContext context) throws ContractRevert {
         OpenProposal open = proposals
                 .get(context, proposer)
                 .filter(found -> found.id().equals(id))
@@ -371,7 +378,8 @@ public final class GovernanceContract extends RecordContract {
         return proposal.isAlive(epoch, context.timestamp());
     }
 
-    private LedgerConfig outcome(LedgerConfig from, Supplier<List<Change>> changes) throws ContractRevert {
+    /** The configuration after some changes; reverts if they are malformed, do not fit, or do not suit the engine. */
+    private LedgerConfig applyOrRevert(LedgerConfig from, Supplier<List<Change>> changes) throws ContractRevert {
         try {
             LedgerConfig next = ConfigChanges.apply(from, changes.get());
             requirement.accept(next);
@@ -395,20 +403,26 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
+    /** Whether a proposal can run in a block of this height and time. */
     private boolean isDecided(OpenProposal open, StateReader state, long height, Instant time) {
         Proposal proposal = open.proposal();
-        LedgerConfig now = GovernanceState.inForce(state, height);
-        return proposal.isAlive(now.epoch(), time)
+        LedgerConfig inForce = GovernanceState.inForce(state, height);
+        boolean isDelayOver =
+                open.runsFrom().isPresent() && !time.isBefore(open.runsFrom().get());
+        return proposal.isAlive(inForce.epoch(), time)
                 && proposal.atHeight() <= height
-                && open.runsFrom().filter(from -> !time.isBefore(from)).isPresent()
-                && ConfigChanges.newcomers(now, ConfigChanges.apply(now, proposal.changes())).stream()
-                        .map(newcomer -> readyUntil.get(state, Candidate.of(newcomer)))
-                        .allMatch(until -> until.isPresent() && !until.get().isBefore(time));
+                && isDelayOver
+                && newcomers(inForce, proposal).stream().allMatch(newcomer -> isReady(newcomer, state, time));
+    }
+
+    private boolean isReady(Validator newcomer, StateReader state, Instant time) {
+        Optional<Instant> until = readyUntil.get(state, Candidate.of(newcomer));
+        return until.isPresent() && !until.get().isBefore(time);
     }
 
     private void execute(Execute call, CallContext context) throws ContractRevert {
         requireNothingUnderWay(context);
-        OpenProposal open = open(call.proposer(), call.proposal(), context);
+        OpenProposal open = findOpen(call.proposer(), call.proposal(), context);
         if (!isDecided(open, context, context.height(), context.timestamp())) {
             throw new ContractRevert(new NotDecided(open.approvals().size()));
         }
@@ -416,14 +430,14 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private void execute(OpenProposal open, CallContext context) throws ContractRevert {
-        LedgerConfig now = GovernanceState.inForce(context, context.height());
+        LedgerConfig inForce = GovernanceState.inForce(context, context.height());
         ((SystemContext) context).callAll(open.proposal().calls());
         drop(context, open.proposer());
         context.emit(new Executed(open.id()));
         LedgerConfig next = decided.get(context).orElseThrow();
-        if (next.epoch() != now.epoch()) {
+        if (next.epoch() != inForce.epoch()) { // one of the calls was a Change
             replaceGovernors(next.governance().orElseThrow(), context);
-            before.set(context, now);
+            before.set(context, inForce);
             scheduled.set(context, new ScheduledChange(context.height() + 1, next));
             context.emit(new Scheduled(context.height() + 1, ConfigCodec.hash(next)));
         }
@@ -439,7 +453,7 @@ public final class GovernanceContract extends RecordContract {
         governors.set(context, next);
     }
 
-    /** Forgets a governor's proposal and the readiness of those whom no other governor would bring. */
+    /** Removes a governor's proposal, and the readiness of its new validators unless another proposal names them too. */
     private void drop(CallContext context, AccountId governor) {
         Optional<OpenProposal> old = proposals.get(context, governor);
         if (old.isEmpty()) {

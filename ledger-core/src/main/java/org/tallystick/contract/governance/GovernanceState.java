@@ -85,7 +85,7 @@ public final class GovernanceState {
         return open;
     }
 
-    /** All of it. */
+    /** The governors, the last change and the open proposals together. */
     public static GovernanceStatus status(StateReader state) {
         return new GovernanceStatus(
                 governance(state), TABLES.before.get(state).orElseThrow(), scheduled(state), proposals(state));

@@ -75,11 +75,11 @@ public record Proposal(
     /**
      * Whether it still counts: its epoch is the present one, and its time is not over.
      *
-     * @param now the epoch in force
+     * @param currentEpoch the epoch in force
      * @param timestamp of the block in which it is asked
      */
-    public boolean isAlive(long now, Instant timestamp) {
-        return epoch == now && !timestamp.isAfter(validUntil);
+    public boolean isAlive(long currentEpoch, Instant timestamp) {
+        return epoch == currentEpoch && !timestamp.isAfter(validUntil);
     }
 
     /**

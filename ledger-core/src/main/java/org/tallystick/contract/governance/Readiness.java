@@ -30,6 +30,11 @@ public record Readiness(
         Hash block,
         Instant validUntil,
         @MaxBytes(64) Bytes signature) {
+    /** How far {@code validUntil} may lie after the block that has the statement. */
+    public static final Duration MAX_VALIDITY = Duration.ofHours(1);
+
+    private static final int MESSAGE_VERSION = 1;
+
     /** Rejects a negative height. */
     public Readiness {
         if (height < 0) {
@@ -37,10 +42,7 @@ public record Readiness(
         }
     }
 
-    /** For how long at most it may count. */
-    public static final Duration MAX_VALIDITY = Duration.ofHours(1);
-
-    /** Signs one. */
+    /** Signs a statement for the ledger with a chain id. The signer has the new validator's voting key. */
     public static Readiness sign(
             Hash chainId, Signer signer, NodeId node, long height, Hash block, Instant validUntil) {
         Readiness unsigned = new Readiness(signer.publicKey(), node, height, block, validUntil, Bytes.EMPTY);
@@ -51,7 +53,7 @@ public record Readiness(
     /** The whole message that is signed: purpose, chain id, version, key, node, height, block, valid until. */
     public Bytes message(Hash chainId) {
         CanonicalWriter content = new CanonicalWriter(128)
-                .u8(1)
+                .u8(MESSAGE_VERSION)
                 .publicKey(key)
                 .publicKey(node.key())
                 .u64(height)

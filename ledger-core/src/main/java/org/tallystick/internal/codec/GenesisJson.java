@@ -119,8 +119,8 @@ public final class GenesisJson {
         List<Governor> governors = new ArrayList<>();
         for (JsonNode item : in.get("governors").list(Governance.MAX_GOVERNORS)) {
             Map<String, JsonNode> fields = item.object(GOVERNOR);
-            governors.add(item.make(() ->
-                    new Governor(fields.get("name").text(), account(fields.get("account")), key(fields.get("recovery_key")))));
+            governors.add(item.make(() -> new Governor(
+                    fields.get("name").text(), account(fields.get("account")), key(fields.get("recovery_key")))));
         }
         governors.sort((a, b) -> a.account().compareTo(b.account()));
         return object.make(() -> new Governance(

@@ -75,7 +75,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return (int) number(0, Integer.MAX_VALUE);
     }
 
-    /** What a maker makes, or an error at this place with the maker's reason. */
+    /** Runs a maker, and turns its {@link IllegalArgumentException} into an error with this value's position. */
     public <T> T make(Maker<T> maker) throws MalformedException {
         try {
             return maker.make();

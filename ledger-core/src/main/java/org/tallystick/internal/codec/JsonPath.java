@@ -5,7 +5,7 @@ package org.tallystick.internal.codec;
  * values would take far more room than the text.
  *
  * @param above the place of the object or list that it is in; null for the outermost
- * @param step from there
+ * @param step the name of a member, or the index of an item
  */
 public record JsonPath(JsonPath above, Object step) {
     static final JsonPath ROOT = new JsonPath(null, "$");

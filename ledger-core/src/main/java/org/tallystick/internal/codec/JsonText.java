@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.SafeText;
 
@@ -14,6 +15,8 @@ import org.tallystick.model.SafeText;
 public final class JsonText {
     private static final int WIDTH = 100;
     private static final int WIDTH_OF_FLAT = 250;
+    private static final int EXPECTED_LENGTH = 256;
+    private static final String INDENT = "  ";
 
     private JsonText() {}
 
@@ -38,58 +41,69 @@ public final class JsonText {
 
     /** As {@link #print(Object)}, in one line without spaces; null is allowed. */
     public static String compact(Object value) {
-        return compact(value, new StringBuilder(256)).toString();
+        StringBuilder out = new StringBuilder(EXPECTED_LENGTH);
+        appendCompact(value, out);
+        return out.toString();
     }
 
-    private static StringBuilder compact(Object value, StringBuilder out) {
+    private static void appendCompact(Object value, StringBuilder out) {
         String comma = "";
         if (value instanceof Map<?, ?> members) {
             out.append('{');
             for (Map.Entry<?, ?> member : members.entrySet()) {
-                compact(
-                        member.getValue(),
-                        out.append(comma)
-                                .append(quote(member.getKey().toString()))
-                                .append(':'));
+                out.append(comma).append(quote(member.getKey().toString())).append(':');
+                appendCompact(member.getValue(), out);
                 comma = ",";
             }
-            return out.append('}');
+            out.append('}');
         } else if (value instanceof List<?> items) {
             out.append('[');
             for (Object item : items) {
-                compact(item, out.append(comma));
+                out.append(comma);
+                appendCompact(item, out);
                 comma = ",";
             }
-            return out.append(']');
+            out.append(']');
+        } else {
+            out.append(value == null ? "null" : scalar(value));
         }
-        return out.append(
-                value == null || value instanceof Number || value instanceof Boolean ? value : quote(value.toString()));
     }
 
+    /** Writes a value on one line if it fits. {@code lineBreak} is followed by the indentation of the value's own line. */
     private static String print(Object value, String lineBreak) {
-        String line = parts(value, "", " ", "");
-        int width =
-                value instanceof Map<?, ?> members && members.values().stream().noneMatch(JsonText::isNested)
-                        ? WIDTH_OF_FLAT
-                        : WIDTH;
+        String line = oneLine(value);
+        int width = isFlatObject(value) ? WIDTH_OF_FLAT : WIDTH;
         if (!isNested(value) || line.length() + lineBreak.length() <= width) {
             return line;
         }
-        return parts(value, lineBreak + "  ", lineBreak + "  ", lineBreak);
+        String innerBreak = lineBreak + INDENT;
+        List<String> parts = parts(value, part -> print(part, innerBreak));
+        return inBrackets(value, innerBreak + String.join("," + innerBreak, parts) + lineBreak);
     }
 
-    /** With something after the opening bracket, between the parts, and before the closing bracket. */
-    private static String parts(Object value, String first, String between, String last) {
-        boolean inOneLine = first.isEmpty();
-        List<String> parts = new ArrayList<>();
-        if (value instanceof Map<?, ?> members) {
-            members.forEach((name, member) ->
-                    parts.add(quote(name.toString()) + ": " + (inOneLine ? line(member) : print(member, between))));
-            return "{" + first + String.join("," + between, parts) + last + "}";
-        } else if (value instanceof List<?> items) {
-            items.forEach(item -> parts.add(inOneLine ? line(item) : print(item, between)));
-            return "[" + first + String.join("," + between, parts) + last + "]";
+    private static String oneLine(Object value) {
+        if (!isNested(value)) {
+            return scalar(value);
         }
+        return inBrackets(value, String.join(", ", parts(value, JsonText::oneLine)));
+    }
+
+    /** The texts of an object's members, each with its name, or of a list's items. */
+    private static List<String> parts(Object objectOrList, Function<Object, String> writer) {
+        List<String> parts = new ArrayList<>();
+        if (objectOrList instanceof Map<?, ?> members) {
+            members.forEach((name, member) -> parts.add(quote(name.toString()) + ": " + writer.apply(member)));
+        } else {
+            ((List<?>) objectOrList).forEach(item -> parts.add(writer.apply(item)));
+        }
+        return parts;
+    }
+
+    private static String inBrackets(Object objectOrList, String content) {
+        return objectOrList instanceof Map ? "{" + content + "}" : "[" + content + "]";
+    }
+
+    private static String scalar(Object value) {
         return value instanceof Number || value instanceof Boolean ? value.toString() : quote(value.toString());
     }
 
@@ -97,11 +111,11 @@ public final class JsonText {
         return value instanceof Map || value instanceof List;
     }
 
-    private static String line(Object value) {
-        return parts(value, "", " ", "");
+    private static boolean isFlatObject(Object value) {
+        return value instanceof Map<?, ?> members && members.values().stream().noneMatch(JsonText::isNested);
     }
 
-    /** What {@link #print} takes, of what was read. */
+    /** Turns a parsed node into the plain maps, lists and scalars that {@link #print} takes. */
     public static Object valueOf(JsonNode node) {
         if (node.value() instanceof Map<?, ?> members) {
             Map<String, Object> values = new LinkedHashMap<>();
@@ -117,7 +131,7 @@ public final class JsonText {
         return '"' + SafeText.line(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
     }
 
-    /** An object of names and values in turns; a name whose value is null is left out. */
+    /** Makes an object from alternating names and values, in their order. A name whose value is null is left out. */
     public static Map<String, Object> object(Object... namesAndValues) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -17,9 +17,12 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
-/** Puts codecs together from types. */
+/**
+ * Builds the codec of a {@link FieldType} from those of its parts. The parameter {@code what} names the value in
+ * messages.
+ */
 final class CodecBuilder {
-    private static final int MAX_EXPECTED = 128;
+    private static final int MAX_EXPECTED_BYTES = 128;
 
     private final Binding binding;
 
@@ -32,7 +35,7 @@ final class CodecBuilder {
             String what, BiConsumer<T, CanonicalWriter> writer, CanonicalReader.Part<T> reader, int expectedSize)
             implements ValueCodec<T> {
         Simple(String what, BiConsumer<T, CanonicalWriter> writer, CanonicalReader.Part<T> reader) {
-            this(what, writer, reader, MAX_EXPECTED);
+            this(what, writer, reader, MAX_EXPECTED_BYTES);
         }
 
         @Override
@@ -50,7 +53,7 @@ final class CodecBuilder {
     }
 
     static int expectedSize(FieldType type) {
-        return (int) Math.min(type.maxSize(), MAX_EXPECTED);
+        return (int) Math.min(type.maxSize(), MAX_EXPECTED_BYTES);
     }
 
     ValueCodec<?> codec(FieldType type, String what) {

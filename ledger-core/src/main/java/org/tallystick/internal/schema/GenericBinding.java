@@ -10,7 +10,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
-/** Makes do without the classes of a contract. */
+/** The binding for readers without a contract's classes: a record is a {@link RecordValue}, an enum's value its name. */
 @SuppressWarnings("UnusedMethod") // they are found by name
 final class GenericBinding implements Binding {
     private static final MethodHandle MAKE;
@@ -57,8 +57,8 @@ final class GenericBinding implements Binding {
 
     @Override
     public String nameOf(Object value) {
-        return value instanceof RecordValue some
-                ? some.type().name()
+        return value instanceof RecordValue record
+                ? record.type().name()
                 : value.getClass().getName();
     }
 }

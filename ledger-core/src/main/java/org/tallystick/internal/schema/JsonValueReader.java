@@ -20,14 +20,7 @@ public final class JsonValueReader {
         if (type instanceof RecordType record) {
             return record(record, json);
         } else if (type instanceof FieldType.Variant variant) {
-            JsonNode name = json.members().get(ValueJson.TYPE);
-            for (RecordType option : variant.options()) {
-                if (name == null ? variant.options().size() == 1 : option.name().equals(name.text())) {
-                    return record(option, json);
-                }
-            }
-            throw json.error(ValueJson.TYPE + " is one of "
-                    + variant.options().stream().map(RecordType::name).toList());
+            return record(optionNamedIn(json, variant), json);
         } else if (type instanceof FieldType.Maybe maybe) {
             return json.isNull() ? Optional.empty() : Optional.of(read(maybe.of(), json));
         } else if (type instanceof FieldType.Sequence list) {
@@ -37,9 +30,24 @@ public final class JsonValueReader {
             }
             return items;
         }
-        boolean bare =
+        boolean isUnquoted =
                 type instanceof FieldType.Basic && (json.value() instanceof Long || json.value() instanceof Boolean);
-        return json.make(() -> ValueJson.parse(type, bare ? json.value().toString() : json.text()));
+        return json.make(() -> ValueJson.parse(type, isUnquoted ? json.value().toString() : json.text()));
+    }
+
+    /** The record that an object names. The name may be left out where only one record is possible. */
+    private static RecordType optionNamedIn(JsonNode json, FieldType.Variant variant) throws MalformedException {
+        JsonNode name = json.members().get(ValueJson.TYPE);
+        if (name == null && variant.options().size() == 1) {
+            return variant.options().get(0);
+        }
+        for (RecordType option : variant.options()) {
+            if (name != null && option.name().equals(name.text())) {
+                return option;
+            }
+        }
+        throw json.error(ValueJson.TYPE + " is one of "
+                + variant.options().stream().map(RecordType::name).toList());
     }
 
     private static RecordValue record(RecordType type, JsonNode json) throws MalformedException {

@@ -27,6 +27,7 @@ record RecordCodec(String what, MethodHandle writer, MethodHandle reader, int ex
             Class<?> out = CanonicalWriter.class;
             WRITE_VALUE = lookup.findVirtual(ValueCodec.class, "write", methodType(void.class, Object.class, out));
             READ_VALUE = lookup.findVirtual(ValueCodec.class, "read", methodType(Object.class, in));
+            // out.i64(value), with the arguments in the order of ValueCodec.write: (value, out)
             WRITE_LONG = MethodHandles.permuteArguments(
                     lookup.findVirtual(out, "i64", methodType(out, long.class))
                             .asType(methodType(void.class, out, long.class)),
@@ -43,28 +44,36 @@ record RecordCodec(String what, MethodHandle writer, MethodHandle reader, int ex
         return binding.codec(type, what, () -> make(builder, binding, type, what));
     }
 
+    /**
+     * Joins the handles of the fields. For a record {@code R(a, b)} they amount to:
+     *
+     * <pre>{@code
+     * writer(value, out): writeA(value.a(), out); writeB(value.b(), out);
+     * reader(in): return new R(readA(in), readB(in));
+     * }</pre>
+     */
     private static ValueCodec<Object> make(CodecBuilder builder, Binding binding, RecordType type, String what) {
         int size = type.fields().size();
-        MethodHandle make = binding.constructor(type);
-        MethodHandle reader = MethodHandles.dropArguments(make, size, CanonicalReader.class);
+        MethodHandle constructor = binding.constructor(type);
+        MethodHandle reader = MethodHandles.dropArguments(constructor, size, CanonicalReader.class);
         MethodHandle writer = MethodHandles.empty(methodType(void.class, Object.class, CanonicalWriter.class));
         for (int i = size - 1; i >= 0; i--) {
             RecordType.Field field = type.fields().get(i);
             String path = what + "." + field.name();
-            Class<?> held = make.type().parameterType(i);
+            Class<?> javaType = constructor.type().parameterType(i);
             MethodHandle write;
             MethodHandle read;
-            if (held == long.class) {
+            if (javaType == long.class) {
                 write = WRITE_LONG;
                 read = MethodHandles.insertArguments(READ_LONG, 1, path);
             } else {
                 ValueCodec<?> codec = builder.codec(field.type(), path);
-                write = WRITE_VALUE.bindTo(codec).asType(methodType(void.class, held, CanonicalWriter.class));
-                read = READ_VALUE.bindTo(codec).asType(methodType(held, CanonicalReader.class));
+                write = WRITE_VALUE.bindTo(codec).asType(methodType(void.class, javaType, CanonicalWriter.class));
+                read = READ_VALUE.bindTo(codec).asType(methodType(javaType, CanonicalReader.class));
             }
-            MethodHandle get = binding.accessor(type, i).asType(methodType(held, Object.class));
+            MethodHandle accessor = binding.accessor(type, i).asType(methodType(javaType, Object.class));
             // What is folded in runs first, so the fields are written and read in their order.
-            writer = MethodHandles.foldArguments(writer, MethodHandles.filterArguments(write, 0, get));
+            writer = MethodHandles.foldArguments(writer, MethodHandles.filterArguments(write, 0, accessor));
             reader = MethodHandles.foldArguments(reader, i, read);
         }
         return new RecordCodec(

@@ -19,36 +19,58 @@ public final class SchemaEvolution {
      * @throws IllegalArgumentException with each record and table that differs
      */
     public static void requireReadable(ContractSchema before, ContractSchema now) {
-        Map<?, ?> old = types(before);
-        Map<?, ?> types = types(now);
         List<String> problems = new ArrayList<>();
-        old.forEach((name, type) -> {
-            Object present = types.get(name);
-            if (present != null && !present.equals(type) && !isGrown((List<?>) type, (List<?>) present)) {
-                problems.add(name + " was " + type + " and is " + present + "; make another record beside it");
-            }
-        });
-        before.calls().stream()
-                .map(call -> call.type().name())
-                .filter(name -> now.calls().stream()
-                        .noneMatch(call -> call.type().name().equals(name)))
-                .forEach(name ->
-                        problems.add("the call " + name + " must stay, as some may be pending; its rule may revert"));
-        for (int i = 0; i < before.tables().size(); i++) {
-            ContractSchema.Table table = before.tables().get(i);
-            if (i >= now.tables().size()
-                    || !now.tables().get(i).name().equals(table.name())
-                    || !now.tables().get(i).key().equals(table.key())
-                    || now.tables().get(i).listed() != table.listed()
-                    || !isReadable(table.value(), now.tables().get(i).value())) {
-                problems.add("table " + table.name() + " must stay number " + (i + 1) + ", with the same key and value,"
-                        + " and listed or not as before");
-            }
-        }
+        problems.addAll(changedTypes(before, now));
+        problems.addAll(removedCalls(before, now));
+        problems.addAll(changedTables(before, now));
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException("version " + now.version() + " of " + now.contract()
                     + " cannot read what version " + before.version() + " wrote: " + String.join("; ", problems));
         }
+    }
+
+    /** A record or enum may go out of use, but its name never gets another meaning. */
+    private static List<String> changedTypes(ContractSchema before, ContractSchema now) {
+        Map<?, ?> newTypes = types(now);
+        List<String> problems = new ArrayList<>();
+        types(before).forEach((name, old) -> {
+            Object present = newTypes.get(name);
+            if (present != null && !present.equals(old) && !isGrownEnum((List<?>) old, (List<?>) present)) {
+                problems.add(name + " was " + old + " and is " + present + "; make another record beside it");
+            }
+        });
+        return problems;
+    }
+
+    private static List<String> removedCalls(ContractSchema before, ContractSchema now) {
+        List<String> present = callNames(now);
+        return callNames(before).stream()
+                .filter(name -> !present.contains(name))
+                .map(name -> "the call " + name + " must stay, as some may be pending; its rule may revert")
+                .toList();
+    }
+
+    private static List<String> callNames(ContractSchema schema) {
+        return schema.calls().stream().map(call -> call.type().name()).toList();
+    }
+
+    private static List<String> changedTables(ContractSchema before, ContractSchema now) {
+        List<String> problems = new ArrayList<>();
+        for (int i = 0; i < before.tables().size(); i++) {
+            ContractSchema.Table table = before.tables().get(i);
+            if (i >= now.tables().size() || !isSameTable(table, now.tables().get(i))) {
+                problems.add("table " + table.name() + " must stay number " + (i + 1) + ", with the same key and value,"
+                        + " and listed or not as before");
+            }
+        }
+        return problems;
+    }
+
+    private static boolean isSameTable(ContractSchema.Table before, ContractSchema.Table now) {
+        return now.name().equals(before.name())
+                && now.key().equals(before.key())
+                && now.listed() == before.listed()
+                && isReadable(before.value(), now.value());
     }
 
     /** Records may come beside those that a table had; each has its name before it. */
@@ -66,16 +88,18 @@ public final class SchemaEvolution {
         return variant.options().stream().map(RecordType::name).toList();
     }
 
-    private static boolean isGrown(List<?> before, List<?> now) {
+    private static boolean isGrownEnum(List<?> before, List<?> now) {
         boolean isEnum = !before.isEmpty() && before.get(0) instanceof String;
         return isEnum
                 && now.size() > before.size()
                 && now.subList(0, before.size()).equals(before);
     }
 
+    /** The types of a schema by name, as its JSON has them: a record is a list of fields, an enum a list of names. */
     private static Map<?, ?> types(ContractSchema schema) {
         try {
-            return (Map<?, ?>) ((Map<?, ?>) JsonText.valueOf(JsonText.parse(schema.toJson()))).get("types");
+            return (Map<?, ?>)
+                    JsonText.valueOf(JsonText.parse(schema.toJson()).members().get("types"));
         } catch (MalformedException e) {
             throw new IllegalStateException("a schema cannot read its own JSON", e);
         }
