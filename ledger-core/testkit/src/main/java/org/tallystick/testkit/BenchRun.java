@@ -12,7 +12,12 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
 
-/** What an execution came to. */
+/**
+ * The result of one execution of a transaction on a {@link ContractBench}.
+ *
+ * @param violation why the ledger would leave the transaction out of a block, if it would
+ * @param executed the receipt and the changes of the state
+ */
 record BenchRun(Optional<Violation> violation, BlockState.Executed executed) {
     /** All that must be the same on every node, by name. */
     private Map<String, Object> facts() {
@@ -29,6 +34,7 @@ record BenchRun(Optional<Violation> violation, BlockState.Executed executed) {
         return facts;
     }
 
+    /** A key in quotation marks if it is printable ASCII, else in hexadecimal. */
     private static String text(Bytes key) {
         String text = new String(key.toArray(), StandardCharsets.ISO_8859_1);
         return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? '"' + text + '"' : key.toHex();

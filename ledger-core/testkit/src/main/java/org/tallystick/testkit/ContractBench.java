@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,6 +45,7 @@ import org.tallystick.model.AccountRecord;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
@@ -67,34 +69,37 @@ public final class ContractBench {
     /** The chain's id, unless it has a genesis. */
     public static final Hash CHAIN = Sha256.hash(Bytes.utf8("chain"));
 
-    private static final MockSigner SIGNER = MockSigner.numbered(1);
-    private static final Bytes ACCOUNT =
-            AccountCodec.encode(new AccountRecord(List.of(SIGNER.publicKey()), 1, List.of()));
+    private static final MockSigner DEFAULT_SIGNER = MockSigner.numbered(1);
+    private static final Bytes DEFAULT_ACCOUNT =
+            AccountCodec.encode(new AccountRecord(List.of(DEFAULT_SIGNER.publicKey()), 1, List.of()));
     private static final EpochInfo EPOCH_INFO =
             new EpochInfo(new LedgerConfig(new Generators(1).validators(0, 4), Parameters.DEFAULT), 0);
-    private static final Duration VALID = Duration.ofMinutes(1);
+    private static final Duration VALIDITY = Duration.ofMinutes(1);
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(1);
+    private static final Instant START = Instant.parse("2023-11-14T22:13:20Z");
+    private static final byte ACCOUNT_KEY_TAG = 'a'; // the first byte of StateKey.account
 
     private final Hash chainId;
     private final EpochInfo epochInfo;
-    private final boolean everyAccountIsMine;
+    private final boolean everyAccountExists;
     private final List<Contract<?>> contracts;
     private final Map<AccountId, MockSigner> signers = new HashMap<>();
     private final Map<Contract<?>, Contract<?>> copies = new HashMap<>();
     private Map<HashedKey, Bytes> state = new HashMap<>();
     private StateTree tree = BucketTrie.inMemory();
     private long height;
-    private Instant now = Instant.ofEpochMilli(1_700_000_000_000L);
-    private Optional<Receipt> last = Optional.empty();
-    private Throwable trouble; // of the last call, or null
+    private Instant lastBlockTime = START;
+    private Optional<Receipt> lastReceipt = Optional.empty();
+    private Throwable lastThrown; // by a contract in the last call, or null
     private ContractSet registry; // until the contracts change
-    private TransactionValidator checks; // with that registry
+    private TransactionValidator validator; // with that registry
     private ElsewhereLoader elsewhere; // for those contracts
 
     /** With an empty state, on which every account exists and can send. */
     public ContractBench(Contract<?>... contracts) {
         this.chainId = CHAIN;
         this.epochInfo = EPOCH_INFO;
-        this.everyAccountIsMine = true;
+        this.everyAccountExists = true;
         this.contracts = new ArrayList<>(List.of(contracts));
     }
 
@@ -102,7 +107,7 @@ public final class ContractBench {
     public ContractBench(Genesis genesis, Contract<?>... contracts) {
         this.chainId = GenesisState.header(genesis).chainId();
         this.epochInfo = new EpochInfo(genesis.config(), 0);
-        this.everyAccountIsMine = false;
+        this.everyAccountExists = false;
         this.contracts = new ArrayList<>(List.of(contracts));
         apply(GenesisState.changes(genesis));
     }
@@ -117,27 +122,31 @@ public final class ContractBench {
 
     /** The key with which an account signs here, unless a call changes it. */
     public Signer signer(AccountId account) {
-        return signers.getOrDefault(account, SIGNER);
+        return signers.getOrDefault(account, DEFAULT_SIGNER);
     }
 
-    /** The time of the next call. */
+    /** The block time of the next call: one second after that of the last, plus what {@link #advance} has added. */
     public Instant now() {
-        return now.plusSeconds(1);
+        return lastBlockTime.plus(BLOCK_INTERVAL);
     }
 
-    /** Lets time pass. */
+    /** Moves the time of the next block ahead, without adding a block. */
     public void advance(Duration by) {
-        now = now.plus(by);
+        lastBlockTime = lastBlockTime.plus(by);
     }
 
-    /** Replaces a contract by another version of it; the state stays. Throws as a node would if it cannot read the old records. */
+    /**
+     * Replaces a contract by another version of it; the state stays.
+     *
+     * @throws IllegalArgumentException as a node would, if the new version cannot read the records of the old one
+     */
     public void upgrade(Contract<?> next) {
-        registry()
-                .find(next.id())
-                .flatMap(Contract::asRecords)
-                .ifPresent(old -> next.asRecords()
-                        .ifPresent(now -> SchemaEvolution.requireReadable(
-                                old.codec().schema(), now.codec().schema())));
+        Optional<RecordContract> before = registry().find(next.id()).flatMap(Contract::asRecords);
+        Optional<RecordContract> after = next.asRecords();
+        if (before.isPresent() && after.isPresent()) {
+            SchemaEvolution.requireReadable(
+                    before.get().codec().schema(), after.get().codec().schema());
+        }
         contracts.replaceAll(old -> old.id().equals(next.id()) ? next : old);
         registry = null;
     }
@@ -149,7 +158,7 @@ public final class ContractBench {
      * @throws IllegalStateException when it fails on the ledger, or is rejected; says why
      */
     public <R> R call(AccountId sender, Call<R> call) throws ContractRevert {
-        RecordContract contract = of(call.getClass());
+        RecordContract contract = contractOf(call.getClass());
         try {
             return contract.codec()
                     .answer(call, call(sender, contract, contract.codec().encode(call)));
@@ -165,7 +174,7 @@ public final class ContractBench {
 
     /** Answers a query. */
     public <R> R query(Query<R> query) throws ContractRevert {
-        RecordContract contract = of(query.getClass());
+        RecordContract contract = contractOf(query.getClass());
         return contract.answer(query, new ContractStateReader(registry(), contract.id(), state::get));
     }
 
@@ -177,7 +186,7 @@ public final class ContractBench {
 
     /** Signs a statement for a contract that takes it. */
     public <T extends Statement> Signed<T> sign(AccountId account, T statement) {
-        ContractCodec records = of(statement.getClass()).codec();
+        ContractCodec records = contractOf(statement.getClass()).codec();
         return records.sign(chainId, statement, account, signer(account));
     }
 
@@ -185,41 +194,52 @@ public final class ContractBench {
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receipt().events()) {
-            for (Contract<?> contract : contracts) {
-                if (contract.id().equals(event.contract()) && contract instanceof RecordContract records) {
-                    try {
-                        events.add(records.codec().event(event));
-                    } catch (MalformedException e) {
-                        throw new AssertionError("the contract cannot read its own event", e);
-                    }
+            Optional<ContractCodec> codec = codecOf(event.contract());
+            try {
+                if (codec.isPresent()) {
+                    events.add(codec.get().event(event));
                 }
+            } catch (MalformedException e) {
+                throw new AssertionError("the contract cannot read its own event", e);
             }
         }
         return events;
     }
 
-    /** The receipt of the last call that was executed. */
-    public Receipt receipt() {
-        return last.orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
+    /** Empty for a contract that is not made of records. */
+    private Optional<ContractCodec> codecOf(ContractId id) {
+        for (Contract<?> contract : contracts) {
+            if (contract.id().equals(id) && contract instanceof RecordContract records) {
+                return Optional.of(records.codec());
+            }
+        }
+        return Optional.empty();
     }
 
-    private RecordContract of(Class<?> type) {
+    /** The receipt of the last call that was executed. */
+    public Receipt receipt() {
+        return lastReceipt.orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
+    }
+
+    private RecordContract contractOf(Class<?> type) {
         return registry().of(type);
     }
 
+    /** The present contracts. Makes them, and all that depends on them, at first use and after an upgrade. */
     private ContractSet registry() {
         if (registry == null) {
             registry = registry(contracts);
             elsewhere = ElsewhereLoader.of(contracts);
             copies.clear();
-            checks = new TransactionValidator(chainId, () -> Parameters.DEFAULT, this::registry, new MockVerifier(), 0);
+            validator =
+                    new TransactionValidator(chainId, () -> Parameters.DEFAULT, this::registry, new MockVerifier(), 0);
         }
         return registry;
     }
 
-    private TransactionValidator rules() {
-        registry();
-        return checks;
+    private TransactionValidator validator() {
+        registry(); // makes the validator too
+        return validator;
     }
 
     private static ContractSet registry(List<? extends Contract<?>> contracts) {
@@ -227,33 +247,33 @@ public final class ContractBench {
     }
 
     private Bytes call(AccountId sender, Contract<?> contract, Bytes call) throws ContractRevert {
-        MockSigner signer = signers.getOrDefault(sender, SIGNER);
+        MockSigner signer = signers.getOrDefault(sender, DEFAULT_SIGNER);
         contract.decode(call); // so that what a node rejects on submission reverts here
         Transaction body = Transaction.builder(chainId, sender)
                 .place(0, AccountValidator.nextSequence(key -> state.get(key), sender, 0))
-                .validUntil(now().plus(VALID))
+                .validUntil(now().plus(VALIDITY))
                 .call(contract.id(), call)
                 .build();
         Outcome outcome = execute(TransactionCodec.sign(body, List.of(signer))).outcome();
         if (outcome instanceof Outcome.Reverted reverted) {
             throw revert(reverted);
         } else if (outcome instanceof Outcome.Failed failed) {
-            throw new IllegalStateException("the call fails on the ledger: " + failed.cause(), trouble);
+            throw new IllegalStateException("the call fails on the ledger: " + failed.cause(), lastThrown);
         }
         return ((Outcome.Succeeded) outcome).result();
     }
 
+    /** The exception for a receipt's outcome, with the record of its reason where there is one. */
     private ContractRevert revert(Outcome.Reverted reverted) {
-        for (Contract<?> contract : contracts) {
-            if (contract.id().equals(reverted.contract()) && contract instanceof RecordContract records) {
-                try {
-                    return new ContractRevert(records.codec().reason(reverted));
-                } catch (MalformedException e) {
-                    return new ContractRevert(reverted.code(), e.getMessage());
-                }
-            }
+        Optional<ContractCodec> codec = codecOf(reverted.contract());
+        if (codec.isEmpty()) {
+            return new ContractRevert(reverted.code(), lastThrown == null ? "" : lastThrown.getMessage());
         }
-        return new ContractRevert(reverted.code(), trouble == null ? "" : trouble.getMessage());
+        try {
+            return new ContractRevert(codec.get().reason(reverted));
+        } catch (MalformedException e) {
+            return new ContractRevert(reverted.code(), e.getMessage());
+        }
     }
 
     /**
@@ -263,38 +283,39 @@ public final class ContractBench {
      */
     public Receipt execute(SignedTransaction transaction) {
         EncodedTransaction encoded = EncodedTransaction.of(transaction);
-        TransactionValidator rules = rules();
+        TransactionValidator rules = validator();
         rules.checkForm(encoded).ifPresent(rejection -> {
             throw new IllegalStateException("the ledger rejects the call: " + rejection);
         });
         if (!rules.signaturesGood(List.of(encoded))[0]) {
             throw new IllegalStateException("the ledger rejects the call: a signature is wrong");
         }
-        now = now();
+        lastBlockTime = now();
         height++;
         List<ObservedContract<?>> here = contracts.stream()
                 .<ObservedContract<?>>map(ObservedContract::new)
                 .toList();
         BenchRun run = run(here, encoded);
-        List<ObservedContract<?>> elsewhere = contracts.stream()
+        List<ObservedContract<?>> onOtherNode = contracts.stream()
                 .<ObservedContract<?>>map(original -> new ObservedContract<>(copy(original)))
                 .toList();
-        trouble = here.stream()
+        lastThrown = here.stream()
                 .map(ObservedContract::reason)
-                .filter(e -> e != null)
+                .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-        run.requireSame(run(elsewhere, encoded));
+        run.requireSame(run(onOtherNode, encoded));
         run.violation().ifPresent(violation -> {
             height--;
-            throw new IllegalStateException("the ledger leaves the call out: " + violation, trouble);
+            throw new IllegalStateException("the ledger leaves the call out: " + violation, lastThrown);
         });
         tree = run.executed().tree();
         apply(run.executed().changes());
-        last = Optional.of(run.executed().receipts().receipts().get(0));
+        lastReceipt = Optional.of(run.executed().receipts().receipts().get(0));
         return receipt();
     }
 
+    /** The contract as a node has it that has just been opened. A copy is kept only if it cannot remember a call. */
     private Contract<?> copy(Contract<?> contract) {
         return ElsewhereLoader.remembersNothing(contract)
                 ? copies.computeIfAbsent(contract, elsewhere::copy)
@@ -302,7 +323,7 @@ public final class ContractBench {
     }
 
     private void apply(Map<HashedKey, Optional<Bytes>> changes) {
-        if (height == 0) {
+        if (height == 0) { // the genesis; the execution of a later block makes its own tree
             tree = tree.with(Execution.treeChanges(changes));
         }
         changes.forEach((key, value) -> {
@@ -311,14 +332,15 @@ public final class ContractBench {
         });
     }
 
+    /** Executes a transaction as the only one of a block, on a made-up parent. Changes nothing here. */
     private BenchRun run(List<ObservedContract<?>> observed, EncodedTransaction transaction) {
         Hash none = Hash.ZERO;
         BlockHeader header = new BlockHeader(
                 chainId,
                 height - 1,
                 none,
-                now.toEpochMilli() - 1_000,
-                SIGNER.publicKey(),
+                lastBlockTime.toEpochMilli() - BLOCK_INTERVAL.toMillis(),
+                DEFAULT_SIGNER.publicKey(),
                 0,
                 none,
                 none,
@@ -336,14 +358,21 @@ public final class ContractBench {
                 epochInfo,
                 Versions.NONE,
                 ContractBench::hashOf);
-        Execution execution = new Execution(registry(observed), parent, now.toEpochMilli());
+        Execution execution = new Execution(registry(observed), parent, lastBlockTime.toEpochMilli());
         return new BenchRun(execution.add(transaction), execution.finish());
     }
 
+    /** The value of a key, or null. Without a genesis, an account that has no name here belongs to the default signer. */
     private Bytes stored(HashedKey key) {
         Bytes value = state.get(key);
-        boolean account = key.key().space().isEmpty() && key.key().key().get(0) == 'a';
-        return value == null && account && everyAccountIsMine && !isNamed(key) ? ACCOUNT : value;
+        if (value == null && everyAccountExists && isAccount(key.key()) && !isNamed(key)) {
+            return DEFAULT_ACCOUNT;
+        }
+        return value;
+    }
+
+    private static boolean isAccount(StateKey key) {
+        return key.space().isEmpty() && key.key().get(0) == ACCOUNT_KEY_TAG;
     }
 
     private boolean isNamed(HashedKey account) {
@@ -365,10 +394,10 @@ public final class ContractBench {
         return height + 1;
     }
 
-    /** Lets blocks pass in which nothing happens here. */
+    /** Lets empty blocks pass, each of one second. */
     public void skip(long blocks) {
         height += blocks;
-        now = now.plusSeconds(blocks);
+        lastBlockTime = lastBlockTime.plus(BLOCK_INTERVAL.multipliedBy(blocks));
     }
 
     /** A copy of the first contract's state. */

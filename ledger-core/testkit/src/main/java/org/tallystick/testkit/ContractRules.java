@@ -38,15 +38,23 @@ import org.tallystick.contract.Contract;
  * {@link ContractBench}, which executes calls, finds some of that. For any thread.
  */
 public final class ContractRules {
+    /** The parts of a regular expression that depend on the Unicode version of the JDK. */
     private static final Pattern UNICODE_REGEX = Pattern.compile("\\\\[bBX]|\\(\\?[a-z]*[uU]|\\\\[pP](?!\\{"
             + "(Lower|Upper|ASCII|Alpha|Digit|Alnum|Punct|Graph|Print|Blank|Cntrl|XDigit|Space)})");
+
+    /** The methods, as {@code owner.name}, that return a collection which cannot change. */
     private static final Pattern UNMODIFIABLE = Pattern.compile(
             "java/util/(List|Set|Map|Collections)\\.(of|copyOf|unmodifiable|empty|singleton).*|.*\\.toList");
+
+    /** How {@link DeterministicApi} says that nothing need be replaced. */
+    private static final String ALLOWED = "";
 
     private final Class<?> contract;
     private final Set<Class<?>> reached = new HashSet<>();
     private final Deque<Class<?>> unread = new ArrayDeque<>();
     private final Set<String> findings = new LinkedHashSet<>();
+
+    // The place that is being read, for findings.
     private Class<?> type;
     private String source;
     private String member;
@@ -100,9 +108,11 @@ public final class ContractRules {
         }
     }
 
-    private void find(String used, String instead) {
-        findings.add(type.getName() + "." + member + "(" + source + (line == 0 ? "" : ":" + line) + "): " + used + "; "
-                + (instead == null ? "not on the list of what is the same on every node" : "instead, " + instead));
+    /** Records a finding at the present place; {@code instead} is null if there is no advice. */
+    private void report(String used, String instead) {
+        String place = type.getName() + "." + member + "(" + source + (line == 0 ? "" : ":" + line) + ")";
+        String advice = instead == null ? "not on the list of what is the same on every node" : "instead, " + instead;
+        findings.add(place + ": " + used + "; " + advice);
     }
 
     private Class<?> load(Type used) {
@@ -113,28 +123,36 @@ public final class ContractRules {
         }
     }
 
-    private void use(String owner, String name, String descriptor) {
+    /** Checks the use of a method or field. */
+    private void checkUse(String owner, String name, String descriptor) {
         Class<?> used = load(Type.getObjectType(owner));
-        boolean own = reach(used);
-        String instead = DeterministicApi.insteadOf(used, name, descriptor);
-        if (instead == null) {
-            instead = own ? "" : DeterministicApi.insteadOf(used);
-        }
-        if ("".equals(instead) && !own && isFloating(descriptor)) {
-            instead = EXACT;
-        }
-        // that a hash code differs matters only where it is used
-        if (!"".equals(instead) && !(name.equals("hashCode") && member.equals(name))) {
-            find(used.getTypeName() + "." + DeterministicApi.member(name, descriptor), instead);
+        String instead = insteadOf(used, name, descriptor);
+        // One hashCode may call another: that their values differ matters only where the outer one is used.
+        boolean isWithinHashCode = name.equals("hashCode") && member.equals("hashCode");
+        if (!ALLOWED.equals(instead) && !isWithinHashCode) {
+            report(used.getTypeName() + "." + DeterministicApi.member(name, descriptor), instead);
         }
     }
 
+    /** What to use instead of a member: {@link #ALLOWED}, an advice, or null if the allow list does not know it. */
+    private String insteadOf(Class<?> used, String name, String descriptor) {
+        boolean own = reach(used);
+        String instead = DeterministicApi.insteadOf(used, name, descriptor);
+        if (instead == null) {
+            instead = own ? ALLOWED : DeterministicApi.insteadOf(used);
+        }
+        boolean isForeignFloatingPoint =
+                !own && isFloating(descriptor); // the contract's own is reported where it is declared
+        return ALLOWED.equals(instead) && isForeignFloatingPoint ? EXACT : instead;
+    }
+
+    /** Whether a descriptor has a double or a float, once the names of classes are removed from it. */
     private static boolean isFloating(String descriptor) {
         return descriptor.replaceAll("L[^;]*;", "").matches(".*[DF].*");
     }
 
     /** Whether a field keeps its value from one call to the next. */
-    private boolean lasts(Class<?> owner, boolean isStatic) {
+    private boolean outlivesCall(Class<?> owner, boolean isStatic) {
         return isStatic || owner.isAssignableFrom(contract);
     }
 
@@ -160,29 +178,30 @@ public final class ContractRules {
             member = name;
             line = 0;
             if (isFloating(descriptor)) {
-                find("floating point", EXACT);
+                report("floating point", EXACT);
             }
-            if ((access & Opcodes.ACC_SYNTHETIC) != 0 || !lasts(type, Modifier.isStatic(access))) {
+            if ((access & Opcodes.ACC_SYNTHETIC) != 0 || !outlivesCall(type, Modifier.isStatic(access))) {
                 return null;
             } else if (!Modifier.isFinal(access)) {
-                find("a field that can change", STATE);
+                report("a field that can change", STATE);
             } else if (descriptor.startsWith("[")) {
-                find("an array, which can change", "List.of or Bytes");
+                report("an array, which can change", "List.of or Bytes");
             } else if (descriptor.startsWith("L") && isChangeable(load(Type.getType(descriptor)))) {
-                find("an object with fields that can change", STATE);
+                report("an object with fields that can change", STATE);
             }
             return null;
         }
 
         @Override
         public MethodVisitor visitMethod(int access, String name, String descriptor, String generic, String[] thrown) {
+            // A lambda is compiled to lambda$METHOD$NUMBER; findings name the method.
             member = name.startsWith("lambda$") ? name.split("\\$")[1] : name;
             line = 0;
             if (Modifier.isSynchronized(access)) {
-                find("synchronized", ALONE);
+                report("synchronized", ALONE);
             }
             if (isFloating(descriptor)) {
-                find("floating point", EXACT);
+                report("floating point", EXACT);
             }
             return new Instructions();
         }
@@ -190,10 +209,10 @@ public final class ContractRules {
 
     /** Reads the instructions of a method. */
     private final class Instructions extends MethodVisitor {
-        private final Set<Label> handlers = new HashSet<>();
-        private final Map<Integer, String> variables = new HashMap<>();
-        private String called = ""; // what gave the value on the stack
-        private int caught;
+        private final Set<Label> errorHandlers = new HashSet<>();
+        private final Map<Integer, String> originOfVariable = new HashMap<>();
+        private String originOfValue = ""; // the method that returned the value on the stack, if known
+        private int lineOfCaughtError; // 0 for none
 
         Instructions() {
             super(Opcodes.ASM9);
@@ -201,35 +220,41 @@ public final class ContractRules {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            use(owner, name, descriptor);
-            called = owner + "." + name;
+            checkUse(owner, name, descriptor);
+            originOfValue = owner + "." + name;
             if (name.equals("addSuppressed") || owner.equals("java/lang/MatchException")) {
-                caught = 0; // by the compiler, for try with resources or a record pattern
+                lineOfCaughtError = 0; // the compiler wrote the handler, for try-with-resources or a record pattern
             }
         }
 
         @Override
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-            use(owner, name, descriptor);
+            checkUse(owner, name, descriptor);
             boolean isStatic = opcode == Opcodes.PUTSTATIC;
-            if ((isStatic || opcode == Opcodes.PUTFIELD)
-                    && lasts(load(Type.getObjectType(owner)), isStatic)
-                    && descriptor.startsWith("L")) {
-                Class<?> held = load(Type.getType(descriptor));
-                if ((Collection.class.isAssignableFrom(held) || Map.class.isAssignableFrom(held))
-                        && !UNMODIFIABLE.matcher(called).matches()) {
-                    find("a collection that can change in field " + name, "List.copyOf or Collections.unmodifiable…");
-                }
+            boolean isWrite = isStatic || opcode == Opcodes.PUTFIELD;
+            if (isWrite
+                    && outlivesCall(load(Type.getObjectType(owner)), isStatic)
+                    && storesMutableCollection(descriptor)) {
+                report("a collection that can change in field " + name, "List.copyOf or Collections.unmodifiable…");
             }
-            called = "";
+            originOfValue = "";
+        }
+
+        private boolean storesMutableCollection(String descriptor) {
+            if (!descriptor.startsWith("L")) {
+                return false;
+            }
+            Class<?> held = load(Type.getType(descriptor));
+            boolean isCollection = Collection.class.isAssignableFrom(held) || Map.class.isAssignableFrom(held);
+            return isCollection && !UNMODIFIABLE.matcher(originOfValue).matches();
         }
 
         @Override
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-            use(bootstrap.getOwner(), bootstrap.getName(), bootstrap.getDesc());
-            for (Object each : arguments) {
-                if (each instanceof Handle handle) {
-                    use(handle.getOwner(), handle.getName(), handle.getDesc());
+            checkUse(bootstrap.getOwner(), bootstrap.getName(), bootstrap.getDesc());
+            for (Object argument : arguments) {
+                if (argument instanceof Handle handle) {
+                    checkUse(handle.getOwner(), handle.getName(), handle.getDesc());
                 }
             }
         }
@@ -237,10 +262,10 @@ public final class ContractRules {
         @Override
         public void visitLdcInsn(Object value) {
             if (value instanceof Float || value instanceof Double) {
-                find("floating point", EXACT);
+                report("floating point", EXACT);
             } else if (value instanceof String text
                     && UNICODE_REGEX.matcher(text).find()) {
-                find("Unicode or \\b in a regular expression", "[A-Za-z]; they change with Java's version");
+                report("Unicode or \\b in a regular expression", "[A-Za-z]; they change with Java's version");
             }
         }
 
@@ -251,39 +276,41 @@ public final class ContractRules {
             boolean arithmetic = opcode >= Opcodes.IADD && opcode <= Opcodes.DNEG && opcode % 4 > 1;
             boolean conversion = opcode >= Opcodes.I2F && opcode <= Opcodes.D2F && opcode != Opcodes.L2I;
             if (constant || arithmetic || conversion) {
-                find("floating point", EXACT);
+                report("floating point", EXACT);
             } else if (opcode == Opcodes.MONITORENTER) {
-                find("synchronized", ALONE);
+                report("synchronized", ALONE);
             }
         }
 
         @Override
         public void visitVarInsn(int opcode, int variable) {
             if (opcode == Opcodes.ASTORE) {
-                variables.put(variable, called);
+                originOfVariable.put(variable, originOfValue);
             }
-            called = variables.getOrDefault(variable, "");
+            originOfValue = originOfVariable.getOrDefault(variable, "");
         }
 
         @Override
         public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
             if (type != null
                     && type.matches("java/lang/(Throwable|(StackOverflow|OutOfMemory|VirtualMachine)?Error)")) {
-                handlers.add(handler);
+                errorHandlers.add(handler);
             }
         }
 
         @Override
         public void visitLineNumber(int number, Label start) {
             line = number;
-            caught = handlers.contains(start) ? number : caught;
+            if (errorHandlers.contains(start)) {
+                lineOfCaughtError = number;
+            }
         }
 
         @Override
         public void visitEnd() {
-            if (caught > 0) {
-                line = caught;
-                find("an Error caught", "catch exceptions; memory and stack end elsewhere on each node");
+            if (lineOfCaughtError > 0) {
+                line = lineOfCaughtError;
+                report("an Error caught", "catch exceptions; memory and stack end elsewhere on each node");
             }
         }
     }

@@ -30,6 +30,7 @@ import java.util.function.Function;
  */
 public final class Elsewhere {
     private static final Duration AHEAD = Duration.ofDays(400);
+    private static final ZoneOffset OTHER_ZONE = ZoneOffset.ofHours(14);
 
     private Elsewhere() {}
 
@@ -43,7 +44,7 @@ public final class Elsewhere {
         return reading + AHEAD.toMillis();
     }
 
-    /** The same time, clock, set or map as it is there; anything else as it is. */
+    /** The other node's form of a time, clock, zone, set or map. Any other object is returned unchanged. */
     public static Object other(Object here) {
         if (here instanceof Clock clock) {
             return Clock.offset(clock, AHEAD);
@@ -52,17 +53,17 @@ public final class Elsewhere {
         } else if (here instanceof Temporal time && time.isSupported(ChronoUnit.HALF_DAYS)) {
             return time.plus(1, ChronoUnit.HALF_DAYS);
         } else if (here instanceof ZoneId) {
-            return ZoneOffset.ofHours(14);
+            return OTHER_ZONE;
         } else if (here.getClass() == HashSet.class) {
-            return new TurnedSet<>((HashSet<?>) here);
+            return new ReversedSet<>((HashSet<?>) here);
         } else if (here.getClass() == HashMap.class) {
-            return new TurnedMap<>((HashMap<?, ?>) here);
+            return new ReversedMap<>((HashMap<?, ?>) here);
         } else if (here instanceof Set<?> set && hasNoOrder(here)) {
             return Collections.unmodifiableSet(new LinkedHashSet<>(reversed(set)));
         } else if (here instanceof Map<?, ?> map && hasNoOrder(here)) {
-            Map<Object, Object> turned = new LinkedHashMap<>();
-            reversed(map.entrySet()).forEach(entry -> turned.put(entry.getKey(), entry.getValue()));
-            return Collections.unmodifiableMap(turned);
+            Map<Object, Object> backwards = new LinkedHashMap<>();
+            reversed(map.entrySet()).forEach(entry -> backwards.put(entry.getKey(), entry.getValue()));
+            return Collections.unmodifiableMap(backwards);
         }
         return here;
     }
@@ -77,25 +78,25 @@ public final class Elsewhere {
         return list;
     }
 
-    /** A hash map that is gone through from behind. */
-    public static final class TurnedMap<K, V> extends HashMap<K, V> {
+    /** A hash map that iterates in the reverse of its usual order. */
+    public static final class ReversedMap<K, V> extends HashMap<K, V> {
         private static final long serialVersionUID = 1L;
 
-        /** Empty. */
-        public TurnedMap() {}
+        /** Stands in for the constructor without parameters. */
+        public ReversedMap() {}
 
-        /** Empty, with room. */
-        public TurnedMap(int capacity) {
+        /** Stands in for the constructor with the same parameters. */
+        public ReversedMap(int capacity) {
             super(capacity);
         }
 
-        /** Empty, with room. */
-        public TurnedMap(int capacity, float load) {
+        /** Stands in for the constructor with the same parameters. */
+        public ReversedMap(int capacity, float load) {
             super(capacity, load);
         }
 
         /** A copy. */
-        public TurnedMap(Map<? extends K, ? extends V> other) {
+        public ReversedMap(Map<? extends K, ? extends V> other) {
             super(other);
         }
 
@@ -119,11 +120,11 @@ public final class Elsewhere {
             entrySet().forEach(entry -> action.accept(entry.getKey(), entry.getValue()));
         }
 
-        private List<Map.Entry<K, V>> turned() {
+        private List<Map.Entry<K, V>> reversedEntries() {
             return reversed(super.entrySet());
         }
 
-        /** What a part of each entry is; may hold some twice, as the values of a map do. */
+        /** The keys, values or entries of the map, in reverse. For the values it is no true set, as one can occur twice. */
         private final class View<T> extends AbstractSet<T> {
             private final Function<Map.Entry<K, V>, T> part;
 
@@ -133,44 +134,44 @@ public final class Elsewhere {
 
             @Override
             public Iterator<T> iterator() {
-                return removing(turned(), part, entry -> TurnedMap.this.remove(entry.getKey()));
+                return removing(reversedEntries(), part, entry -> ReversedMap.this.remove(entry.getKey()));
             }
 
             @Override
             public int size() {
-                return TurnedMap.this.size();
+                return ReversedMap.this.size();
             }
         }
     }
 
-    /** A hash set that is gone through from behind. */
-    public static final class TurnedSet<T> extends HashSet<T> {
+    /** A hash set that iterates in the reverse of its usual order. */
+    public static final class ReversedSet<T> extends HashSet<T> {
         private static final long serialVersionUID = 1L;
 
-        /** Empty. */
-        public TurnedSet() {}
+        /** Stands in for the constructor without parameters. */
+        public ReversedSet() {}
 
-        /** Empty, with room. */
-        public TurnedSet(int capacity) {
+        /** Stands in for the constructor with the same parameters. */
+        public ReversedSet(int capacity) {
             super(capacity);
         }
 
-        /** Empty, with room. */
-        public TurnedSet(int capacity, float load) {
+        /** Stands in for the constructor with the same parameters. */
+        public ReversedSet(int capacity, float load) {
             super(capacity, load);
         }
 
         /** A copy. */
-        public TurnedSet(Collection<? extends T> other) {
+        public ReversedSet(Collection<? extends T> other) {
             super(other);
         }
 
         @Override
         public Iterator<T> iterator() {
-            List<T> turned = new ArrayList<>();
-            super.iterator().forEachRemaining(turned::add);
-            Collections.reverse(turned);
-            return removing(turned, each -> each, this::remove);
+            List<T> backwards = new ArrayList<>();
+            super.iterator().forEachRemaining(backwards::add);
+            Collections.reverse(backwards);
+            return removing(backwards, each -> each, this::remove);
         }
 
         @Override
@@ -185,12 +186,13 @@ public final class Elsewhere {
 
         @Override
         public <A> A[] toArray(A[] array) {
-            List<T> turned = new ArrayList<>();
-            iterator().forEachRemaining(turned::add);
-            return turned.toArray(array);
+            List<T> backwards = new ArrayList<>();
+            iterator().forEachRemaining(backwards::add);
+            return backwards.toArray(array);
         }
     }
 
+    /** Iterates over a part of each element of a copy, and passes removals on to the original. */
     private static <E, T> Iterator<T> removing(List<E> all, Function<E, T> part, Consumer<E> remover) {
         Iterator<E> each = all.iterator();
         return new Iterator<>() {

@@ -43,7 +43,10 @@ final class ElsewhereLoader extends ClassLoader {
         this.prefixes = prefixes;
     }
 
-    /** For contracts that may ask one another, so that they have the same records. */
+    /**
+     * One loader for all contracts, as those that query one another must see the same record classes. If a contract
+     * cannot be copied, its packages are left out, and the search begins again with fewer packages.
+     */
     static ElsewhereLoader of(List<Contract<?>> contracts) {
         Set<String> prefixes = contracts.stream()
                 .map(contract -> contract.getClass().getPackageName() + ".")
@@ -53,14 +56,14 @@ final class ElsewhereLoader extends ClassLoader {
             Set<String> copied = Set.copyOf(prefixes);
             ElsewhereLoader loader =
                     LOADERS.computeIfAbsent(List.of(parent, copied), key -> new ElsewhereLoader(parent, copied));
-            Optional<Contract<?>> stays = contracts.stream()
+            Optional<Contract<?>> uncopyable = contracts.stream()
                     .filter(contract ->
                             loader.isCopied(contract.getClass().getName()) && loader.copy(contract) == contract)
                     .findFirst();
-            if (stays.isEmpty()) {
+            if (uncopyable.isEmpty()) {
                 return loader;
             }
-            prefixes.removeIf(stays.get().getClass().getName()::startsWith);
+            prefixes.removeIf(uncopyable.get().getClass().getName()::startsWith);
         }
     }
 
@@ -92,7 +95,10 @@ final class ElsewhereLoader extends ClassLoader {
         return prefixes.stream().anyMatch(name::startsWith) && !name.startsWith(Elsewhere.class.getName());
     }
 
-    /** It remembers only what it was made of. */
+    /**
+     * Makes an instance of the copied class with the original's final fields: its configuration, and no memory of
+     * calls.
+     */
     private static Contract<?> newInstance(Class<?> other, Contract<?> contract) throws ReflectiveOperationException {
         Constructor<?> constructor = other.getDeclaredConstructor();
         constructor.setAccessible(true);
@@ -139,7 +145,7 @@ final class ElsewhereLoader extends ClassLoader {
             }
             ClassReader reader = new ClassReader(in.readAllBytes());
             ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-            reader.accept(new Changed(writer), 0);
+            reader.accept(new Redirector(writer), 0);
             byte[] changed = writer.toByteArray();
             return defineClass(name, changed, 0, changed.length);
         } catch (IOException e) {
@@ -155,29 +161,36 @@ final class ElsewhereLoader extends ClassLoader {
         if (owner.equals("java/util/stream/Stream") && called.equals("collect")) {
             return true;
         }
-        return owner.startsWith("java/util/") && opcode == Opcodes.INVOKESTATIC && Changed.isMade(called);
+        return owner.startsWith("java/util/") && opcode == Opcodes.INVOKESTATIC && isCollectionFactory(called);
+    }
+
+    private static boolean isCollectionFactory(String called) {
+        return called.equals("of") || called.equals("copyOf") || called.equals("ofEntries");
     }
 
     /** Sends what differs from node to node through {@link Elsewhere}. */
-    private static final class Changed extends ClassVisitor {
-        private String parent;
+    private static final class Redirector extends ClassVisitor {
+        private String superclass;
 
-        Changed(ClassWriter writer) {
+        Redirector(ClassWriter writer) {
             super(Opcodes.ASM9, writer);
         }
 
         @Override
         public void visit(
                 int version, int access, String name, String signature, String superName, String[] interfaces) {
-            parent = superName;
+            superclass = superName;
             super.visit(version, access, name, signature, superName, interfaces);
         }
 
-        /** The class whose instances are made there for those of one here. */
-        private String made(String type) {
-            return switch (type.equals(parent) ? "" : type) {
-                case "java/util/HashMap" -> ELSEWHERE + "$TurnedMap";
-                case "java/util/HashSet" -> ELSEWHERE + "$TurnedSet";
+        /** The class to instantiate in place of another. A subclass must go on calling its own superclass's constructor. */
+        private String replacementOf(String type) {
+            if (type.equals(superclass)) {
+                return type;
+            }
+            return switch (type) {
+                case "java/util/HashMap" -> ELSEWHERE + "$ReversedMap";
+                case "java/util/HashSet" -> ELSEWHERE + "$ReversedSet";
                 default -> type;
             };
         }
@@ -188,35 +201,31 @@ final class ElsewhereLoader extends ClassLoader {
             return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, name, descriptor, signature, exceptions)) {
                 @Override
                 public void visitTypeInsn(int opcode, String type) {
-                    super.visitTypeInsn(opcode, opcode == Opcodes.NEW ? made(type) : type);
+                    super.visitTypeInsn(opcode, opcode == Opcodes.NEW ? replacementOf(type) : type);
                 }
 
                 @Override
                 public void visitMethodInsn(int opcode, String owner, String called, String type, boolean isInterface) {
                     if (owner.equals("java/util/Date") && called.equals("<init>") && type.equals("()V")) {
-                        through("now", "()J");
+                        callElsewhere("now", "()J"); // new Date() becomes new Date(Elsewhere.now())
                         super.visitMethodInsn(opcode, owner, called, "(J)V", isInterface);
                         return;
                     }
-                    String target = called.equals("<init>") ? made(owner) : owner;
+                    String target = called.equals("<init>") ? replacementOf(owner) : owner;
                     super.visitMethodInsn(opcode, target, called, type, isInterface);
                     if (owner.equals("java/lang/System") && type.equals("()J")) {
-                        through("later", "(J)J");
+                        callElsewhere("later", "(J)J"); // after currentTimeMillis and nanoTime
                     } else if (returnsWhatDiffers(opcode, owner, called)) {
-                        through("other", "(Ljava/lang/Object;)Ljava/lang/Object;");
+                        callElsewhere("other", "(Ljava/lang/Object;)Ljava/lang/Object;");
                         super.visitTypeInsn(
                                 Opcodes.CHECKCAST, Type.getReturnType(type).getInternalName());
                     }
                 }
 
-                private void through(String method, String type) {
+                private void callElsewhere(String method, String type) {
                     super.visitMethodInsn(Opcodes.INVOKESTATIC, ELSEWHERE, method, type, false);
                 }
             };
-        }
-
-        private static boolean isMade(String called) {
-            return called.equals("of") || called.equals("copyOf") || called.equals("ofEntries");
         }
     }
 }
