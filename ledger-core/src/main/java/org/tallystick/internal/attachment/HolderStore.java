@@ -28,6 +28,9 @@ import org.tallystick.spi.storage.AttachmentStore;
  *
  * <p>A {@link StoreWitness} covers what has happened since. Nothing is written while they disagree, unless the operator has
  * declared the loss. One check-in at a time.
+ *
+ * <p>The label has a mark: the store's random id, and a generation that only rises. A check-in is the call that records
+ * the mark on the ledger. A store that is put back from an older copy has a lower generation, and so is noticed.
  */
 record HolderStore(
         SealedFiles files,

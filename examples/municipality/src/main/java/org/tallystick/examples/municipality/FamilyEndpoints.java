@@ -43,7 +43,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** A family as it sees itself on its phone, and as the officer sees and corrects it. */
+/**
+ * A family as it sees itself on its phone, and as the officer sees and corrects it.
+ *
+ * <p>A right is one child's budget in one scheme, and an {@link Owner} is its key. A card is any key that can pay with
+ * a right, on a phone or on paper; a limit of zero blocks it. A letter has the code that signs the family's phone in.
+ */
 record FamilyEndpoints(TownService town) {
     /** The most cards of a right, blocked ones included. */
     private static final int MAX_CARDS = 200;

@@ -33,7 +33,15 @@ record SepaFiles(String name, String iban) {
 
     record CreditTransfer(String reference, String name, String iban, long cents, String text) {}
 
-    /** A booked transaction that has an end-to-end reference; {@code cents} is -1 unless it states an amount in euros. */
+    /**
+     * A booked transaction. If it is neither a debit nor a return, it is another credit or an undone one.
+     *
+     * @param reference the end-to-end reference of the transfer; empty if the bank gives none
+     * @param cents -1 unless it states an amount in euros
+     * @param debit money has left the account, and this undoes no earlier booking
+     * @param returned money has come back, as a return or a reversal
+     * @param booking the bank's date and reference, which tell a second booking from a repeated line
+     */
     record StatementLine(String reference, long cents, boolean debit, boolean returned, String booking) {}
 
     /** The IBAN without spaces; refused if its form or check digits are wrong. */
