@@ -1,6 +1,7 @@
 package org.tallystick.internal.attachment;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -44,13 +45,14 @@ final class TransferLimiter {
             return charge(ITEM_COST);
         }
 
+        /** Charges for one chunk after another, so that other work at this pace gets its turns in between. */
         CompletableFuture<Void> chunks(long count) {
-            return charge(CHUNK_COST.multipliedBy(count));
+            return Steps.inSequence(Collections.nCopies(Math.toIntExact(count), CHUNK_COST), this::charge);
         }
 
         /** A whole attachment of a size in bytes. */
         CompletableFuture<Void> file(long size) {
-            return charge(CHUNK_COST.multipliedBy(size / Chunk.SIZE).plus(ITEM_COST));
+            return chunks(size / Chunk.SIZE).thenCompose(paid -> item());
         }
 
         private synchronized CompletableFuture<Void> charge(Duration cost) {

@@ -44,4 +44,27 @@ class TransferLimiterTest {
         time.pass(Duration.ofSeconds(1));
         assertThat(file).isCompleted();
     }
+
+    @Test
+    void aSmallFileDoesNotWaitForTheWholeOfALargeOne() {
+        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        CompletableFuture<Void> large = pace.file(LedgerAttachments.MAX_BYTES);
+
+        CompletableFuture<Void> small = pace.file(1);
+        time.pass(Duration.ofMillis(200));
+
+        assertThat(small).isCompleted();
+        assertThat(large).isNotDone();
+    }
+
+    @Test
+    void aLargeFileStopsWaitingWhenTheLedgerBecomesQuiet() {
+        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        CompletableFuture<Void> large = pace.file(LedgerAttachments.MAX_BYTES);
+
+        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        time.pass(TransferLimiter.CHUNK_COST);
+
+        assertThat(large).isCompleted();
+    }
 }
