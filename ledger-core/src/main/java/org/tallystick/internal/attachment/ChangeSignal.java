@@ -3,6 +3,7 @@ package org.tallystick.internal.attachment;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
 final class ChangeSignal {
 
     private final HolderRuntime runtime;
-    private final Set<Runnable> tests = new LinkedHashSet<>(); // guarded by this
+    private final Set<Runnable> tests = new LinkedHashSet<>(); // guarded by this, as what follows
+    private final Set<Runnable> queued = new HashSet<>(); // the tests that wait for a worker
 
     ChangeSignal(HolderRuntime runtime) {
         this.runtime = runtime;
@@ -54,8 +56,19 @@ final class ChangeSignal {
         tests.remove(test);
     }
 
-    /** Has the workers test all conditions again. Never blocks. */
+    /** Has the workers test all conditions again; signals that come before a test begins count as one. Never blocks. */
     synchronized void signal() {
-        tests.forEach(runtime.workers()::execute);
+        for (Runnable test : tests) {
+            if (queued.add(test)) {
+                runtime.workers().execute(() -> runQueued(test));
+            }
+        }
+    }
+
+    private void runQueued(Runnable test) {
+        synchronized (this) {
+            queued.remove(test);
+        }
+        test.run();
     }
 }

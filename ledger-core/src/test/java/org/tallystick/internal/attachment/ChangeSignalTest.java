@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.NoSuchElementException;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ChangeSignalTest {
@@ -41,5 +42,23 @@ class ChangeSignalTest {
 
         assertThat(SimulatedTime.failureOf(failing)).isInstanceOf(NoSuchElementException.class);
         assertThat(other).isCompletedWithValue(false);
+    }
+
+    @Test
+    void signalsThatComeFasterThanTheWorkersCostOneTest() {
+        AtomicInteger tests = new AtomicInteger();
+        CompletableFuture<Boolean> outcome = signal.await(() -> tests.incrementAndGet() < 0, Duration.ofSeconds(1));
+        tests.set(0);
+
+        for (int block = 0; block < 100; block++) {
+            signal.signal();
+        }
+        time.passMoment();
+        assertThat(tests).hasValue(1);
+
+        signal.signal();
+        time.passMoment();
+        assertThat(tests).hasValue(2);
+        assertThat(outcome).isNotDone();
     }
 }
