@@ -79,10 +79,11 @@ final class AttachmentCopier {
 
         CompletableFuture<Void> run() {
             return remote.manifest()
-                    .thenCompose(content -> download(content).thenCompose(step(spooled -> store(content))));
+                    .thenCompose(step(content -> download(content).thenCompose(step(spooled -> store(content)))));
         }
 
-        private CompletableFuture<Void> download(AttachmentContent content) {
+        private CompletableFuture<Void> download(AttachmentContent content) throws IOException {
+            spool.requireRoomFor(content.fieldBytes());
             List<Integer> indices = IntStream.range(0, Chunk.countFor(content.fieldBytes()))
                     .boxed()
                     .toList();

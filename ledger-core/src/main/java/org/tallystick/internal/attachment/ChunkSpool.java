@@ -38,6 +38,13 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
         this.fileName = PREFIX + commitment.toHex();
     }
 
+    /** Throws if the payer's share cannot take an attachment with fields of this size, and its scratch file beside it. */
+    void requireRoomFor(int fieldBytes) throws IOException {
+        int spills = Math.max(0, Chunk.countFor(fieldBytes) - 1) / CHUNKS_IN_MEMORY;
+        long scratchBytes = (long) spills * CHUNKS_IN_MEMORY * SealedFile.SEALED_CHUNK;
+        shares.requireRoom(payer, 1, VolumeShares.BLOCK + fieldBytes + scratchBytes);
+    }
+
     /** Adds the next chunk. All but the last must be full. */
     void add(Chunk chunk) throws IOException {
         if (!inMemory.isEmpty() && inMemory.get(inMemory.size() - 1).bytes().length != Chunk.SIZE) {

@@ -3,8 +3,11 @@ package org.tallystick.internal.attachment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,8 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Projection;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Blob;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
@@ -113,15 +119,19 @@ class AttachmentServiceTest {
                         refusal -> assertThat(refusal.kind()).isEqualTo(StorageException.Kind.LOST));
     }
 
-    /** Sends a request as a peer, and returns why the node has denied it. */
-    private String denialOf(NodeId peer, Bytes request) {
-        SealedChannel channel = new SealedChannel(
+    private SealedChannel channelOf(NodeId peer) {
+        return new SealedChannel(
                 (to, payload) -> {
                     service.received(peer, payload);
                     return true;
                 },
                 time.runtime(),
                 link.chainId());
+    }
+
+    /** Sends a request as a peer, and returns why the node has denied it. */
+    private String denialOf(NodeId peer, Bytes request) {
+        SealedChannel channel = channelOf(peer);
         CompletableFuture<Bytes> answer = channel.ask(SELF, request, Duration.ofMinutes(1));
         time.pass(Duration.ofSeconds(10));
         while (!link.sent.isEmpty()) {
@@ -131,11 +141,14 @@ class AttachmentServiceTest {
         return SimulatedTime.failureOf(answer).getMessage();
     }
 
-    private static Bytes offerValidFor(Duration time) {
+    private static DepositTerms termsValidFor(Duration time) {
         AccountId parent = new AccountId(Hash.ZERO);
-        DepositTerms terms = new DepositTerms(
+        return new DepositTerms(
                 "Bill", ScriptedLink.BENEFITS, parent, parent, Optional.empty(), ScriptedLink.NOW.plus(time));
-        return PeerRequestCodec.encode(new PeerRequest.Offer(new Deposit(terms, Hash.ZERO, List.of())));
+    }
+
+    private static Bytes offerValidFor(Duration time) {
+        return PeerRequestCodec.encode(new PeerRequest.Offer(new Deposit(termsValidFor(time), Hash.ZERO, List.of())));
     }
 
     @Test
@@ -156,5 +169,65 @@ class AttachmentServiceTest {
                 .contains("not its holder");
         assertThat(denialOf(HOLDER, PeerRequestCodec.encode(new PeerRequest.Readings(List.of(Hash.ZERO)))))
                 .contains("not its holder");
+    }
+
+    /** The other holder, which offers one attachment and serves its chunks. */
+    private final class Offerer {
+        final List<Integer> served = new ArrayList<>();
+        private final ByteArrayOutputStream plain = new ByteArrayOutputStream();
+        private final SealedChannel channel = channelOf(HOLDER);
+
+        CompletableFuture<Bytes> offer(int chunks) throws IOException, MalformedException {
+            DepositTerms terms = termsValidFor(AttachmentsContract.DEPOSIT_TIME);
+            Part scan = new Part("scan", true, Blob.of(Bytes.wrap(new byte[chunks * Chunk.SIZE])));
+            Hash root = AttachmentContent.write(terms.hash(), List.of(scan), SaltSource.SECURE, plain)
+                    .root();
+            Bytes offer = PeerRequestCodec.encode(new PeerRequest.Offer(new Deposit(terms, root, List.of())));
+            CompletableFuture<Bytes> signature = channel.ask(SELF, offer, Duration.ofMinutes(1));
+            while (!signature.isDone()) {
+                Optional<SealedChannel.Asked> asked =
+                        Optional.ofNullable(link.sent.poll()).flatMap(message -> channel.received(SELF, message));
+                if (asked.isPresent()) {
+                    serve(asked.get());
+                }
+                time.passMoment();
+            }
+            return signature;
+        }
+
+        private void serve(SealedChannel.Asked asked) throws MalformedException {
+            int index = ((PeerRequest.CopyChunk) PeerRequestCodec.decode(asked.body())).index();
+            served.add(index);
+            int from = (index == Chunk.LAST ? Chunk.countFor(plain.size()) - 1 : index) * Chunk.SIZE;
+            byte[] bytes = Arrays.copyOfRange(plain.toByteArray(), from, Math.min(from + Chunk.SIZE, plain.size()));
+            channel.answer(asked, PeerRequestCodec.encodeChunk(new Chunk(plain.size(), bytes)));
+        }
+    }
+
+    /** A quarter of the volume is reserved for the town; the other holder may use the rest. */
+    private void leaveRoomFor(int chunks) {
+        disk.capacity.addAndGet((long) chunks * Chunk.SIZE * 4 / 3 - disk.freeBytes());
+    }
+
+    @Test
+    void aCopyThatCannotFitBesideItsScratchFileIsDeniedBeforeItsFieldsAreFetched() throws Exception {
+        int chunks = ChunkSpool.CHUNKS_IN_MEMORY + 1;
+        leaveRoomFor(chunks + 2);
+        Offerer holder = new Offerer();
+
+        assertThat(SimulatedTime.failureOf(holder.offer(chunks))).hasMessageContaining("archive has used up its share");
+
+        assertThat(holder.served).doesNotContain(0);
+    }
+
+    @Test
+    void aCopyThatJustFitsIsStoredAndLeavesNoScratchFile() throws Exception {
+        int chunks = ChunkSpool.CHUNKS_IN_MEMORY + 1;
+        leaveRoomFor(chunks + ChunkSpool.CHUNKS_IN_MEMORY + 1);
+
+        assertThat(new Offerer().offer(chunks)).isCompleted();
+
+        assertThat(service.usage().count()).isOne();
+        assertThat(disk.files.keySet()).noneMatch(name -> name.startsWith(ChunkSpool.PREFIX));
     }
 }
