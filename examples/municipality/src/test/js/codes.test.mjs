@@ -5,7 +5,7 @@ import {
   keyOfCode,
   newCode,
   normalizeCode,
-} from '../../main/resources/org/tallystick/examples/municipality/shared/codes.js';
+} from '../../main/resources/org/tallystick/examples/municipality/common/codes.js';
 import { SHOPPING, SWIMMING } from './fixtures.mjs';
 
 test('a new code has its kind and 19 characters that cannot be mistaken for others', () => {

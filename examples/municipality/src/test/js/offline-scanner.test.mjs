@@ -1,8 +1,8 @@
 /** @import { Sale } from '../../main/resources/org/tallystick/examples/municipality/till/outbox.js' */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keyOfCode } from '../../main/resources/org/tallystick/examples/municipality/shared/codes.js';
-import { MINUTE } from '../../main/resources/org/tallystick/examples/municipality/shared/time.js';
+import { keyOfCode } from '../../main/resources/org/tallystick/examples/municipality/common/codes.js';
+import { MINUTE } from '../../main/resources/org/tallystick/examples/municipality/common/time.js';
 import { OfflineScanner } from '../../main/resources/org/tallystick/examples/municipality/till/offline-scanner.js';
 import { SHOPPING, SWIMMING, memoryStorage, passOf } from './fixtures.mjs';
 

@@ -1,14 +1,14 @@
 /** @import { SchemeId } from '../../main/resources/org/tallystick/examples/municipality/types.js' */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keyOfCode } from '../../main/resources/org/tallystick/examples/municipality/shared/codes.js';
+import { keyOfCode } from '../../main/resources/org/tallystick/examples/municipality/common/codes.js';
 import {
   PASS_LIFETIME,
   formatPasses,
   holdsPasses,
   parsePasses,
-} from '../../main/resources/org/tallystick/examples/municipality/shared/passes.js';
-import { MINUTE } from '../../main/resources/org/tallystick/examples/municipality/shared/time.js';
+} from '../../main/resources/org/tallystick/examples/municipality/common/passes.js';
+import { MINUTE } from '../../main/resources/org/tallystick/examples/municipality/common/time.js';
 import { CHAIN_ID, SHOPPING, SWIMMING, passOf } from './fixtures.mjs';
 
 const SIGNED_AT = Date.parse('2027-03-05T10:00:00.123Z');

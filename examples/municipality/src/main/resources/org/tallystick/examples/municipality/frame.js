@@ -1,8 +1,8 @@
 // What stands around every screen: the header with its navigation, the title, and the footer.
 /** @import { Content, Role, Screen } from './types.js' */
 import { el, fill, note } from '../parts.js';
-import { town } from './shared/state.js';
-import { find } from './shared/widgets.js';
+import { town } from './common/state.js';
+import { find } from './common/widgets.js';
 import { t } from './texts/texts.js';
 
 /**

@@ -3,9 +3,9 @@
 /** @import { Page } from './frame.js' */
 import { el } from '../parts.js';
 import { showBusy, showPage } from './frame.js';
-import { ask, askOrRecall, fetchChainId } from './shared/server.js';
-import { town } from './shared/state.js';
-import { explain } from './shared/widgets.js';
+import { ask, askOrRecall, fetchChainId } from './common/server.js';
+import { town } from './common/state.js';
+import { explain } from './common/widgets.js';
 import { t } from './texts/texts.js';
 import * as welcome from './welcome.js';
 

@@ -2,7 +2,7 @@
 import { refresh } from '../parts.js';
 import { language } from '../words.js';
 import { redraw } from './router.js';
-import { SECOND } from './shared/time.js';
+import { SECOND } from './common/time.js';
 
 const REFRESH_INTERVAL = 5 * SECOND;
 

@@ -1,8 +1,8 @@
 // The page for an address without a role. It has the shape of a `Role`.
 /** @import { Screen } from './types.js' */
 import { card } from '../parts.js';
-import { connectAsPhone } from './shared/keys.js';
-import { linkButton, primaryLinkButton, row } from './shared/widgets.js';
+import { connectAsPhone } from './common/keys.js';
+import { linkButton, primaryLinkButton, row } from './common/widgets.js';
 import { t } from './texts/texts.js';
 
 export const start = connectAsPhone;

@@ -2,7 +2,7 @@
 /** @import { Content } from '../types.js' */
 /** @import { Journal } from './journal.js' */
 import { card, el, link, short, table } from '../../parts.js';
-import { formatMonth } from '../shared/format.js';
+import { formatMonth } from '../common/format.js';
 import { t } from '../texts/texts.js';
 import { GROUPINGS, describeTotal, formatTotal, linesOf, loadJournal } from './journal.js';
 

@@ -1,8 +1,8 @@
 // Exports a journal for a spreadsheet, with the separators of the reader's language.
 /** @import { Journal } from './journal.js' */
 import { download } from '../../parts.js';
-import { formatDecimal } from '../shared/amounts.js';
-import { formatIsoDay } from '../shared/format.js';
+import { formatDecimal } from '../common/amounts.js';
+import { formatIsoDay } from '../common/format.js';
 import { t } from '../texts/texts.js';
 import { POSTINGS } from './journal.js';
 

@@ -4,8 +4,8 @@
 /** @import { Journal } from './journal.js' */
 import { session } from '../../parts.js';
 import { verifyStatement } from '../../tallystick.js';
-import { formatUnits } from '../shared/amounts.js';
-import { town } from '../shared/state.js';
+import { formatUnits } from '../common/amounts.js';
+import { town } from '../common/state.js';
 import { t } from '../texts/texts.js';
 import { ensureProven, linesOf, unitsOf } from './journal.js';
 

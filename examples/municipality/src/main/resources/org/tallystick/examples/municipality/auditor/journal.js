@@ -1,12 +1,12 @@
 // The journal of a scheme: the server's list of grants, payments and refunds, checked against the proven totals.
 /** @import { JournalLine, Offer } from '../types.js' */
 import { session } from '../../parts.js';
-import { formatEuros } from '../shared/amounts.js';
-import { ensure } from '../shared/errors.js';
-import { formatIsoDay } from '../shared/format.js';
-import { ask } from '../shared/server.js';
-import { offerOf } from '../shared/state.js';
-import { sum } from '../shared/sum.js';
+import { formatEuros } from '../common/amounts.js';
+import { ensure } from '../common/errors.js';
+import { formatIsoDay } from '../common/format.js';
+import { ask } from '../common/server.js';
+import { offerOf } from '../common/state.js';
+import { sum } from '../common/sum.js';
 import { t } from '../texts/texts.js';
 
 /**

@@ -2,9 +2,9 @@
 /** @import { Content, JournalLine } from '../types.js' */
 /** @import { Journal } from './journal.js' */
 import { card, note, output, short, table } from '../../parts.js';
-import { formatMoment } from '../shared/format.js';
-import { button, buttons } from '../shared/forms.js';
-import { linkButton, progressBar, row } from '../shared/widgets.js';
+import { formatMoment } from '../common/format.js';
+import { button, buttons } from '../common/forms.js';
+import { linkButton, progressBar, row } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { proveLine } from './evidence.js';
 import { GROUPINGS, describeTotal, formatTotal, linesOf, loadJournal } from './journal.js';

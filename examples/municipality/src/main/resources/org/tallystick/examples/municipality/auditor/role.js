@@ -6,7 +6,7 @@ import { drawBreakdown } from './breakdown.js';
 import { drawLines } from './lines.js';
 import { drawTotals } from './totals.js';
 
-export { connectAsStaff as start } from '../shared/keys.js';
+export { connectAsStaff as start } from '../common/keys.js';
 
 /** @returns {string} */
 export function name() {

@@ -2,11 +2,11 @@
 /** @import { Content } from '../types.js' */
 /** @import { Journal } from './journal.js' */
 import { el, facts, link } from '../../parts.js';
-import { formatEuros } from '../shared/amounts.js';
-import { formatMoment } from '../shared/format.js';
-import { buttons } from '../shared/forms.js';
-import { schemeOf, town } from '../shared/state.js';
-import { badge, spread } from '../shared/widgets.js';
+import { formatEuros } from '../common/amounts.js';
+import { formatMoment } from '../common/format.js';
+import { buttons } from '../common/forms.js';
+import { schemeOf, town } from '../common/state.js';
+import { badge, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { exportCsv } from './csv.js';
 import { POSTINGS, formatTotal, linesOf, loadJournal, unitsOf } from './journal.js';

@@ -2,9 +2,9 @@
 /** @import { Content } from '../types.js' */
 import { card, el } from '../../parts.js';
 import { saveAndRedraw } from '../router.js';
-import { normalizeCode } from '../shared/codes.js';
-import { form, inputField } from '../shared/forms.js';
-import { storageKey } from '../shared/state.js';
+import { normalizeCode } from '../common/codes.js';
+import { form, inputField } from '../common/forms.js';
+import { storageKey } from '../common/state.js';
 import { t } from '../texts/texts.js';
 
 /**

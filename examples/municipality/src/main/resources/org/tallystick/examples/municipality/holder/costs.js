@@ -2,14 +2,14 @@
 /** @import { Child, Content, Right } from '../types.js' */
 import { card, el } from '../../parts.js';
 import { redraw } from '../router.js';
-import { formatEuros, parseCents } from '../shared/amounts.js';
-import { fileToBase64 } from '../shared/base64.js';
-import { ensure, refuse } from '../shared/errors.js';
-import { form, inputField, pastDayField, selectField, unitsField } from '../shared/forms.js';
-import { signPass } from '../shared/keys.js';
-import { isForShops, isUsable, offerOfRight } from '../shared/rights.js';
-import { ask } from '../shared/server.js';
-import { town } from '../shared/state.js';
+import { formatEuros, parseCents } from '../common/amounts.js';
+import { fileToBase64 } from '../common/base64.js';
+import { ensure, refuse } from '../common/errors.js';
+import { form, inputField, pastDayField, selectField, unitsField } from '../common/forms.js';
+import { signPass } from '../common/keys.js';
+import { isForShops, isUsable, offerOfRight } from '../common/rights.js';
+import { ask } from '../common/server.js';
+import { town } from '../common/state.js';
 import { EXPENSES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 import { backToCredit } from './credit.js';

@@ -1,11 +1,11 @@
 // What each child has left, with the ways to use it.
 /** @import { Child, Content, Right } from '../types.js' */
 import { card, el, lines, live } from '../../parts.js';
-import { formatUnits } from '../shared/amounts.js';
-import { formatLastDay, formatList } from '../shared/format.js';
-import { hasEnded, isForShops, isUsable, schemeOfRight } from '../shared/rights.js';
-import { ask } from '../shared/server.js';
-import { badge, linkButton, primaryLinkButton, row, spread } from '../shared/widgets.js';
+import { formatUnits } from '../common/amounts.js';
+import { formatLastDay, formatList } from '../common/format.js';
+import { hasEnded, isForShops, isUsable, schemeOfRight } from '../common/rights.js';
+import { ask } from '../common/server.js';
+import { badge, linkButton, primaryLinkButton, row, spread } from '../common/widgets.js';
 import { TRADES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 

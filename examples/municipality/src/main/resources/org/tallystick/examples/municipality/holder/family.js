@@ -2,10 +2,10 @@
 // does not show which rights belong together.
 /** @import { Key } from '../../tallystick.js' */
 /** @import { Child, Family, Right } from '../types.js' */
-import { refuse } from '../shared/errors.js';
-import { ownKey } from '../shared/keys.js';
-import { hasEnded } from '../shared/rights.js';
-import { ask } from '../shared/server.js';
+import { refuse } from '../common/errors.js';
+import { ownKey } from '../common/keys.js';
+import { hasEnded } from '../common/rights.js';
+import { ask } from '../common/server.js';
 
 /** @type {Family | null} */
 let family = null;

@@ -1,10 +1,10 @@
 // Asking a person, and moving the credit to another phone.
 /** @import { Content } from '../types.js' */
 import { card, el, note } from '../../parts.js';
-import { buttons } from '../shared/forms.js';
-import { questionsCard } from '../shared/questions.js';
-import { ask } from '../shared/server.js';
-import { codeBlock, qrCode } from '../shared/widgets.js';
+import { buttons } from '../common/forms.js';
+import { questionsCard } from '../common/questions.js';
+import { ask } from '../common/server.js';
+import { codeBlock, qrCode } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 
 /** @returns {Promise<Content>} */

@@ -3,17 +3,17 @@
 /** @import { Content, Right, SignedPass, TillRequest } from '../types.js' */
 import { el, fill, note, output } from '../../parts.js';
 import { redraw } from '../router.js';
-import { countsVisits, formatUnits } from '../shared/amounts.js';
-import { ensure, refuse } from '../shared/errors.js';
-import { firstNameOf, formatList } from '../shared/format.js';
-import { form } from '../shared/forms.js';
-import { signPass } from '../shared/keys.js';
-import { PASS_LIFETIME, formatPasses } from '../shared/passes.js';
-import { isForShops, isUsable, offerOfRight } from '../shared/rights.js';
-import { ask } from '../shared/server.js';
-import { offerOf } from '../shared/state.js';
-import { SECOND, pause } from '../shared/time.js';
-import { codeBlock, explain, qrCode, showStep } from '../shared/widgets.js';
+import { countsVisits, formatUnits } from '../common/amounts.js';
+import { ensure, refuse } from '../common/errors.js';
+import { firstNameOf, formatList } from '../common/format.js';
+import { form } from '../common/forms.js';
+import { signPass } from '../common/keys.js';
+import { PASS_LIFETIME, formatPasses } from '../common/passes.js';
+import { isForShops, isUsable, offerOfRight } from '../common/rights.js';
+import { ask } from '../common/server.js';
+import { offerOf } from '../common/state.js';
+import { SECOND, pause } from '../common/time.js';
+import { codeBlock, explain, qrCode, showStep } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { backToCredit } from './credit.js';
 import { childAt, keyOfRight } from './family.js';

@@ -1,9 +1,9 @@
 // The shops that take part in each running scheme.
 /** @import { Content } from '../types.js' */
 import { card, el, lines } from '../../parts.js';
-import { ask } from '../shared/server.js';
-import { offerOf } from '../shared/state.js';
-import { spread } from '../shared/widgets.js';
+import { ask } from '../common/server.js';
+import { offerOf } from '../common/state.js';
+import { spread } from '../common/widgets.js';
 import { TRADES } from '../texts/labels.js';
 
 /** @returns {Promise<Content>} */

@@ -1,6 +1,6 @@
 // A family's phone.
 /** @import { Screen } from '../types.js' */
-import { connectAsPhone } from '../shared/keys.js';
+import { connectAsPhone } from '../common/keys.js';
 import { t } from '../texts/texts.js';
 import { drawActivation, forgetLetterCode, rememberLetterCode } from './activation.js';
 import { drawCosts } from './costs.js';

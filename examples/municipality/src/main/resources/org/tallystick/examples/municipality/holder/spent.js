@@ -1,12 +1,12 @@
 // A family's requests for school costs and its payments in shops, the newest first.
 /** @import { Child, Claim, Content, Offer, Spending } from '../types.js' */
 import { card, el, lines } from '../../parts.js';
-import { formatUnits } from '../shared/amounts.js';
-import { claimLine } from '../shared/claims.js';
-import { formatMoment } from '../shared/format.js';
-import { isForShops, offerOfRight } from '../shared/rights.js';
-import { ask } from '../shared/server.js';
-import { badge, linkButton, row, spread } from '../shared/widgets.js';
+import { formatUnits } from '../common/amounts.js';
+import { claimLine } from '../common/claims.js';
+import { formatMoment } from '../common/format.js';
+import { isForShops, offerOfRight } from '../common/rights.js';
+import { ask } from '../common/server.js';
+import { badge, linkButton, row, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { currentFamily } from './family.js';
 

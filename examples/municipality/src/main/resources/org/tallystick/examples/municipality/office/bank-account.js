@@ -1,7 +1,7 @@
 // The bank account of a family or shop, which only an officer can change.
 import { saveAndRedraw } from '../router.js';
-import { form, inputField } from '../shared/forms.js';
-import { disclosure } from '../shared/widgets.js';
+import { form, inputField } from '../common/forms.js';
+import { disclosure } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 
 /**

@@ -3,15 +3,15 @@
 /** @import { Child, Content, Right } from '../types.js' */
 import { el, note } from '../../parts.js';
 import { saveAndRedraw } from '../router.js';
-import { countsVisits, formatUnits, parseUnits } from '../shared/amounts.js';
-import { CODE_KIND, keyOfCode, newCode } from '../shared/codes.js';
-import { ensure } from '../shared/errors.js';
-import { firstNameOf, formatLastDay, formatList } from '../shared/format.js';
-import { buttons, form, inputField, unitsField } from '../shared/forms.js';
-import { hasEnded, isForShops, offerOfRight, schemeOfRight } from '../shared/rights.js';
-import { ask } from '../shared/server.js';
-import { town } from '../shared/state.js';
-import { codeBlock, disclosure, qrCode } from '../shared/widgets.js';
+import { countsVisits, formatUnits, parseUnits } from '../common/amounts.js';
+import { CODE_KIND, keyOfCode, newCode } from '../common/codes.js';
+import { ensure } from '../common/errors.js';
+import { firstNameOf, formatLastDay, formatList } from '../common/format.js';
+import { buttons, form, inputField, unitsField } from '../common/forms.js';
+import { hasEnded, isForShops, offerOfRight, schemeOfRight } from '../common/rights.js';
+import { ask } from '../common/server.js';
+import { town } from '../common/state.js';
+import { codeBlock, disclosure, qrCode } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { showForPrinting } from './printing.js';
 

@@ -2,9 +2,9 @@
 /** @import { Family, Right } from '../types.js' */
 import { el } from '../../parts.js';
 import { redraw } from '../router.js';
-import { confirmation, form } from '../shared/forms.js';
-import { hasEnded } from '../shared/rights.js';
-import { ask } from '../shared/server.js';
+import { confirmation, form } from '../common/forms.js';
+import { hasEnded } from '../common/rights.js';
+import { ask } from '../common/server.js';
 import { reasonText, t } from '../texts/texts.js';
 
 /**

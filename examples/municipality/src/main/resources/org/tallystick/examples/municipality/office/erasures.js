@@ -1,11 +1,11 @@
 // The latest orders to erase, with the confirmation of each organisation that held the data.
 /** @import { Content, Erasure, ErasureConfirmation } from '../types.js' */
 import { card, download, el, lines, live } from '../../parts.js';
-import { fromBase64 } from '../shared/base64.js';
-import { formatMoment } from '../shared/format.js';
-import { buttons } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { badge, row } from '../shared/widgets.js';
+import { fromBase64 } from '../common/base64.js';
+import { formatMoment } from '../common/format.js';
+import { buttons } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { badge, row } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 
 const CHECK_COMMAND = 'tallystick check-proof erasure-1.proof --genesis genesis.json';

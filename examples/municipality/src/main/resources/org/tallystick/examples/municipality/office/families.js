@@ -1,9 +1,9 @@
 // Finds a family. The search stays out of the address, and so out of the browser's history.
 /** @import { Content, Household } from '../types.js' */
 import { card, el, link, table } from '../../parts.js';
-import { form, inputField } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { badge, linkButton, row, showStep } from '../shared/widgets.js';
+import { form, inputField } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { badge, linkButton, row, showStep } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 
 /** The operation `families` answers with at most this many. */

@@ -1,11 +1,11 @@
 // One family: its details, its requests, and the rights of its children.
 /** @import { Child, Content, Family } from '../types.js' */
 import { card, el, facts, lines } from '../../parts.js';
-import { claimLine } from '../shared/claims.js';
-import { formatDay } from '../shared/format.js';
-import { confirmation, form } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { disclosure } from '../shared/widgets.js';
+import { claimLine } from '../common/claims.js';
+import { formatDay } from '../common/format.js';
+import { confirmation, form } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { disclosure } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { bankAccountDisclosure } from './bank-account.js';
 import { paperPart } from './cards-and-coupons.js';

@@ -1,14 +1,14 @@
 // The requests for school costs and the questions that wait for an officer.
 /** @import { Claim, Content, Question } from '../types.js' */
-/** @import { FormAction } from '../shared/forms.js' */
+/** @import { FormAction } from '../common/forms.js' */
 import { card, el, link, note } from '../../parts.js';
 import { saveAndRedraw } from '../router.js';
-import { formatEuros } from '../shared/amounts.js';
-import { fromBase64 } from '../shared/base64.js';
-import { refuse } from '../shared/errors.js';
-import { formatDay, formatMoment } from '../shared/format.js';
-import { buttons, form, textArea } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
+import { formatEuros } from '../common/amounts.js';
+import { fromBase64 } from '../common/base64.js';
+import { refuse } from '../common/errors.js';
+import { formatDay, formatMoment } from '../common/format.js';
+import { buttons, form, textArea } from '../common/forms.js';
+import { ask } from '../common/server.js';
 import { ADVICE, EXPENSES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 

@@ -1,9 +1,9 @@
 // The letters for the families that have not activated a phone, ready to print.
 /** @import { Content, Letter } from '../types.js' */
 import { el } from '../../parts.js';
-import { ask } from '../shared/server.js';
-import { town } from '../shared/state.js';
-import { codeBlock, linkButton } from '../shared/widgets.js';
+import { ask } from '../common/server.js';
+import { town } from '../common/state.js';
+import { codeBlock, linkButton } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { printBar } from './printing.js';
 

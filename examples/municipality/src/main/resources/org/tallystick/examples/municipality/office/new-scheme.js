@@ -2,11 +2,11 @@
 /** @import { Content, Form, Offer } from '../types.js' */
 import { el, fill, note } from '../../parts.js';
 import { redraw } from '../router.js';
-import { parseCents, parseUnits } from '../shared/amounts.js';
-import { formatDay, formatIsoDay } from '../shared/format.js';
-import { checkbox, euroField, form, inputField, readForm, selectField } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { DAY } from '../shared/time.js';
+import { parseCents, parseUnits } from '../common/amounts.js';
+import { formatDay, formatIsoDay } from '../common/format.js';
+import { checkbox, euroField, form, inputField, readForm, selectField } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { DAY } from '../common/time.js';
 import { TRADES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 import { NOT_FILLED_IN, describeRules } from './rules.js';

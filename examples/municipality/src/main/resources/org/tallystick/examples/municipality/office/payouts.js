@@ -2,14 +2,14 @@
 /** @import { Content, Debt, PayoutOverview, Period } from '../types.js' */
 import { card, download, el, lines, note } from '../../parts.js';
 import { redraw, saveAndRedraw } from '../router.js';
-import { formatEuros } from '../shared/amounts.js';
-import { fileToBase64 } from '../shared/base64.js';
-import { formatDay } from '../shared/format.js';
-import { buttons, form, inputField } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { offerOf } from '../shared/state.js';
-import { sum } from '../shared/sum.js';
-import { badge, spread } from '../shared/widgets.js';
+import { formatEuros } from '../common/amounts.js';
+import { fileToBase64 } from '../common/base64.js';
+import { formatDay } from '../common/format.js';
+import { buttons, form, inputField } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { offerOf } from '../common/state.js';
+import { sum } from '../common/sum.js';
+import { badge, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { bankAccountForm } from './bank-account.js';
 

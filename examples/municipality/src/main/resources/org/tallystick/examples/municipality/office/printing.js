@@ -2,7 +2,7 @@
 /** @import { Content } from '../types.js' */
 import { el } from '../../parts.js';
 import { redraw } from '../router.js';
-import { find, showStep } from '../shared/widgets.js';
+import { find, showStep } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 
 /**

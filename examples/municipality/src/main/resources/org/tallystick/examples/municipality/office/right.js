@@ -2,11 +2,11 @@
 /** @import { Offer, Right, Spending } from '../types.js' */
 import { el, lines } from '../../parts.js';
 import { saveAndRedraw } from '../router.js';
-import { formatUnits, parseUnits } from '../shared/amounts.js';
-import { formatMoment } from '../shared/format.js';
-import { buttons, checkbox, form, selectField, unitsField } from '../shared/forms.js';
-import { schemeOfRight } from '../shared/rights.js';
-import { badge, disclosure, spread } from '../shared/widgets.js';
+import { formatUnits, parseUnits } from '../common/amounts.js';
+import { formatMoment } from '../common/format.js';
+import { buttons, checkbox, form, selectField, unitsField } from '../common/forms.js';
+import { schemeOfRight } from '../common/rights.js';
+import { badge, disclosure, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 
 /**

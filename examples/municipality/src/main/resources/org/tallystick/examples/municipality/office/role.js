@@ -12,7 +12,7 @@ import { drawSchemes } from './schemes.js';
 import { drawShops } from './shops.js';
 import { drawUpload } from './upload.js';
 
-export { connectAsStaff as start } from '../shared/keys.js';
+export { connectAsStaff as start } from '../common/keys.js';
 
 /** @returns {string} */
 export function name() {

@@ -1,7 +1,7 @@
 // The rules of a scheme as a sentence, so that an officer can check them without reading a form.
 /** @import { Offer } from '../types.js' */
-import { formatUnits } from '../shared/amounts.js';
-import { formatList } from '../shared/format.js';
+import { formatUnits } from '../common/amounts.js';
+import { formatList } from '../common/format.js';
 import { TRADES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 

@@ -2,12 +2,12 @@
 /** @import { Content, Requests, Scheme, SchemeState, SchemeTotals, Shop } from '../types.js' */
 import { el, facts, link, note } from '../../parts.js';
 import { saveAndRedraw } from '../router.js';
-import { formatEuros } from '../shared/amounts.js';
-import { formatDay, formatLastDay } from '../shared/format.js';
-import { buttons, confirmation, form } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { schemeOf } from '../shared/state.js';
-import { badge, disclosure, linkButton, primaryLinkButton, row, spread } from '../shared/widgets.js';
+import { formatEuros } from '../common/amounts.js';
+import { formatDay, formatLastDay } from '../common/format.js';
+import { buttons, confirmation, form } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { schemeOf } from '../common/state.js';
+import { badge, disclosure, linkButton, primaryLinkButton, row, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { describeRules } from './rules.js';
 

@@ -2,10 +2,10 @@
 /** @import { Content, Participation, Shop } from '../types.js' */
 import { card, el, lines, short } from '../../parts.js';
 import { saveAndRedraw } from '../router.js';
-import { buttons } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { offerOf, schemeOf } from '../shared/state.js';
-import { badge, disclosure, spread } from '../shared/widgets.js';
+import { buttons } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { offerOf, schemeOf } from '../common/state.js';
+import { badge, disclosure, spread } from '../common/widgets.js';
 import { TRADES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 import { bankAccountDisclosure } from './bank-account.js';

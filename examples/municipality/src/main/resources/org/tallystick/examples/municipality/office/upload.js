@@ -2,14 +2,14 @@
 /** @import { Content, Forecast, SchemeId } from '../types.js' */
 import { card, el, facts, fill, link, output, table } from '../../parts.js';
 import { redraw } from '../router.js';
-import { formatEuros } from '../shared/amounts.js';
-import { fileToBase64 } from '../shared/base64.js';
-import { ensure } from '../shared/errors.js';
-import { form, inputField } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { schemeOf } from '../shared/state.js';
-import { SECOND, pause } from '../shared/time.js';
-import { badge, explain, progressBar } from '../shared/widgets.js';
+import { formatEuros } from '../common/amounts.js';
+import { fileToBase64 } from '../common/base64.js';
+import { ensure } from '../common/errors.js';
+import { form, inputField } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { schemeOf } from '../common/state.js';
+import { SECOND, pause } from '../common/time.js';
+import { badge, explain, progressBar } from '../common/widgets.js';
 import { reasonText, t } from '../texts/texts.js';
 
 /** @typedef {{scheme: SchemeId, file: string}} Upload a list in Base64, and the scheme that it is for */

@@ -1,9 +1,9 @@
 // Reads a QR code with the camera. Where the browser cannot decode one, the server does.
 import { el, fill } from '../../parts.js';
-import { fileToBase64 } from '../shared/base64.js';
-import { refuse } from '../shared/errors.js';
-import { askQuickly } from '../shared/server.js';
-import { MINUTE, SECOND, pause } from '../shared/time.js';
+import { fileToBase64 } from '../common/base64.js';
+import { refuse } from '../common/errors.js';
+import { askQuickly } from '../common/server.js';
+import { MINUTE, SECOND, pause } from '../common/time.js';
 import { t } from '../texts/texts.js';
 
 /** @typedef {(video: HTMLVideoElement) => Promise<string | null | undefined>} Decoder */

@@ -3,11 +3,11 @@
 /** @import { PaymentOption } from './lookup.js' */
 /** @import { Sale } from './outbox.js' */
 import { card, el, note, output } from '../../parts.js';
-import { countsVisits, formatUnits, parseUnits } from '../shared/amounts.js';
-import { ensure } from '../shared/errors.js';
-import { form, inputField, unitsField } from '../shared/forms.js';
-import { offerOf, schemeOf } from '../shared/state.js';
-import { explain, spread } from '../shared/widgets.js';
+import { countsVisits, formatUnits, parseUnits } from '../common/amounts.js';
+import { ensure } from '../common/errors.js';
+import { form, inputField, unitsField } from '../common/forms.js';
+import { offerOf, schemeOf } from '../common/state.js';
+import { explain, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { obtainConsent } from './consent.js';
 import { outbox, saveSale, sendSale } from './shop.js';

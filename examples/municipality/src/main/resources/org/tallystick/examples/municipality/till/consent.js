@@ -2,10 +2,10 @@
 /** @import { SignedPass } from '../types.js' */
 /** @import { PaymentOption } from './lookup.js' */
 import { fill, note } from '../../parts.js';
-import { ensure, refuse } from '../shared/errors.js';
-import { signPass } from '../shared/keys.js';
-import { ask } from '../shared/server.js';
-import { MINUTE, SECOND, pause } from '../shared/time.js';
+import { ensure, refuse } from '../common/errors.js';
+import { signPass } from '../common/keys.js';
+import { ask } from '../common/server.js';
+import { MINUTE, SECOND, pause } from '../common/time.js';
 import { t } from '../texts/texts.js';
 import { currentShop } from './shop.js';
 

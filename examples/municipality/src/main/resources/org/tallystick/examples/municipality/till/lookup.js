@@ -1,11 +1,11 @@
 // Finds out what a customer can pay with a code: a phone's QR code, a phone's digits, a card or a coupon.
 /** @import { Key } from '../../tallystick.js' */
 /** @import { Possible, Presented } from '../types.js' */
-import { CODE_KIND, keyOfCode, normalizeCode } from '../shared/codes.js';
-import { ensure, isUnreachable } from '../shared/errors.js';
-import { holdsPasses, parsePasses } from '../shared/passes.js';
-import { askQuickly } from '../shared/server.js';
-import { findScheme, town } from '../shared/state.js';
+import { CODE_KIND, keyOfCode, normalizeCode } from '../common/codes.js';
+import { ensure, isUnreachable } from '../common/errors.js';
+import { holdsPasses, parsePasses } from '../common/passes.js';
+import { askQuickly } from '../common/server.js';
+import { findScheme, town } from '../common/state.js';
 import { scanOffline } from './shop.js';
 
 /**

@@ -1,11 +1,11 @@
 // What the town owes a shop, and what it has paid out.
 /** @import { Content, Participation, Payout } from '../types.js' */
 import { card, el, lines, table } from '../../parts.js';
-import { formatEuros } from '../shared/amounts.js';
-import { formatDay } from '../shared/format.js';
-import { ask } from '../shared/server.js';
-import { offerOf } from '../shared/state.js';
-import { badge, spread } from '../shared/widgets.js';
+import { formatEuros } from '../common/amounts.js';
+import { formatDay } from '../common/format.js';
+import { ask } from '../common/server.js';
+import { offerOf } from '../common/state.js';
+import { badge, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { currentShop } from './shop.js';
 

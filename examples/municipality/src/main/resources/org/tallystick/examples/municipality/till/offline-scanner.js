@@ -3,9 +3,9 @@
 /** @import { Possible, Presented, SchemeId, SignedPass } from '../types.js' */
 /** @import { Sale } from './outbox.js' */
 import { accountOf } from '../../tallystick.js';
-import { ensure } from '../shared/errors.js';
-import { sum } from '../shared/sum.js';
-import { MINUTE } from '../shared/time.js';
+import { ensure } from '../common/errors.js';
+import { sum } from '../common/sum.js';
+import { MINUTE } from '../common/time.js';
 
 /** The most that one sale without connection can be worth. */
 export const MAX_OFFLINE_SALE_CENTS = 2_500;

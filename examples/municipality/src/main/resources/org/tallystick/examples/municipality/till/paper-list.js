@@ -1,14 +1,14 @@
 // Enters the coupons that a shop took without its till.
 /** @import { Content } from '../types.js' */
 import { card, el, lines, note } from '../../parts.js';
-import { countsVisits, parseCents } from '../shared/amounts.js';
-import { CODE_KIND } from '../shared/codes.js';
-import { ensure, refuse } from '../shared/errors.js';
-import { formatDay } from '../shared/format.js';
-import { form, pastDayField, textArea } from '../shared/forms.js';
-import { offerOf } from '../shared/state.js';
-import { HOUR } from '../shared/time.js';
-import { badge, explain } from '../shared/widgets.js';
+import { countsVisits, parseCents } from '../common/amounts.js';
+import { CODE_KIND } from '../common/codes.js';
+import { ensure, refuse } from '../common/errors.js';
+import { formatDay } from '../common/format.js';
+import { form, pastDayField, textArea } from '../common/forms.js';
+import { offerOf } from '../common/state.js';
+import { HOUR } from '../common/time.js';
+import { badge, explain } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { signWithPaper } from './consent.js';
 import { lookUpCode } from './lookup.js';

@@ -2,11 +2,11 @@
 /** @import { Content } from '../types.js' */
 import { card, el, note } from '../../parts.js';
 import { redraw } from '../router.js';
-import { CODE_KIND, newCode } from '../shared/codes.js';
-import { ensure } from '../shared/errors.js';
-import { buttons, checkbox, form, inputField, selectField } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { codeBlock } from '../shared/widgets.js';
+import { CODE_KIND, newCode } from '../common/codes.js';
+import { ensure } from '../common/errors.js';
+import { buttons, checkbox, form, inputField, selectField } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { codeBlock } from '../common/widgets.js';
 import { TRADES } from '../texts/labels.js';
 import { t } from '../texts/texts.js';
 import { connectAsShop } from './shop.js';

@@ -1,7 +1,7 @@
 // The till of a shop, pool or school.
 /** @import { Screen } from '../types.js' */
-import { questionsCard } from '../shared/questions.js';
-import { SECOND } from '../shared/time.js';
+import { questionsCard } from '../common/questions.js';
+import { SECOND } from '../common/time.js';
 import { t } from '../texts/texts.js';
 import { installForOfflineUse } from './install.js';
 import { drawMoney } from './money.js';

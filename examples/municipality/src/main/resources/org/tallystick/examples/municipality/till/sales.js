@@ -2,13 +2,13 @@
 /** @import { BookedSale, Content } from '../types.js' */
 import { card, el, lines, session } from '../../parts.js';
 import { redraw } from '../router.js';
-import { formatUnits, parseUnits } from '../shared/amounts.js';
-import { ensure } from '../shared/errors.js';
-import { formatMoment } from '../shared/format.js';
-import { form, unitsField } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { offerOf } from '../shared/state.js';
-import { badge, disclosure, linkButton, row, spread } from '../shared/widgets.js';
+import { formatUnits, parseUnits } from '../common/amounts.js';
+import { ensure } from '../common/errors.js';
+import { formatMoment } from '../common/format.js';
+import { form, unitsField } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { offerOf } from '../common/state.js';
+import { badge, disclosure, linkButton, row, spread } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 
 /** The operation `mySales` answers with at most this many. */

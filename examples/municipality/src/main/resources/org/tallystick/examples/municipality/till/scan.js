@@ -1,9 +1,9 @@
 // The till's main screen. It alternates between two steps: read a customer's code, and charge an amount.
 /** @import { Content } from '../types.js' */
 import { card, el, fill, output, refresh } from '../../parts.js';
-import { formatEuros } from '../shared/amounts.js';
-import { button, form, inputField } from '../shared/forms.js';
-import { row, showStep } from '../shared/widgets.js';
+import { formatEuros } from '../common/amounts.js';
+import { button, form, inputField } from '../common/forms.js';
+import { row, showStep } from '../common/widgets.js';
 import { t } from '../texts/texts.js';
 import { scanWithCamera } from './camera.js';
 import { chargeCard } from './charge.js';

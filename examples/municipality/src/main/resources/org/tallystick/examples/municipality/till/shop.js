@@ -3,12 +3,12 @@
 /** @import { Possible, Presented, Shop, SignedPass } from '../types.js' */
 /** @import { Outcome, Sale } from './outbox.js' */
 import { refresh, session } from '../../parts.js';
-import { keyOfCode, normalizeCode } from '../shared/codes.js';
-import { refuse } from '../shared/errors.js';
-import { connectWith, ownKey, verifyPass } from '../shared/keys.js';
-import { ask, askOrRecall, ownAccount } from '../shared/server.js';
-import { schemeOf, storageKey } from '../shared/state.js';
-import { SECOND, pause } from '../shared/time.js';
+import { keyOfCode, normalizeCode } from '../common/codes.js';
+import { refuse } from '../common/errors.js';
+import { connectWith, ownKey, verifyPass } from '../common/keys.js';
+import { ask, askOrRecall, ownAccount } from '../common/server.js';
+import { schemeOf, storageKey } from '../common/state.js';
+import { SECOND, pause } from '../common/time.js';
 import { OfflineScanner } from './offline-scanner.js';
 import { Outbox } from './outbox.js';
 

@@ -2,12 +2,12 @@
 /** @import { Sale } from './outbox.js' */
 import { card, el, lines, live } from '../../parts.js';
 import { redraw } from '../router.js';
-import { formatUnits } from '../shared/amounts.js';
-import { formatMoment } from '../shared/format.js';
-import { buttons } from '../shared/forms.js';
-import { ask } from '../shared/server.js';
-import { offerOf } from '../shared/state.js';
-import { badge, explain } from '../shared/widgets.js';
+import { formatUnits } from '../common/amounts.js';
+import { formatMoment } from '../common/format.js';
+import { buttons } from '../common/forms.js';
+import { ask } from '../common/server.js';
+import { offerOf } from '../common/state.js';
+import { badge, explain } from '../common/widgets.js';
 import { reasonText, t } from '../texts/texts.js';
 import { outbox } from './shop.js';
 
