@@ -840,7 +840,6 @@
                   <notimestamp>true</notimestamp>
                   <quiet>true</quiet>
                   <locale>en</locale>
-                  <legacyMode>true</legacyMode>
                   <excludePackageNames>*.internal:*.internal.*:*.cli:*.wire</excludePackageNames>
                 </configuration>
               </execution>
