@@ -1,0 +1,74 @@
+package org.tallystick.internal.codec;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Hash;
+
+/** The one encoding of a version's code. It is not compressed, so its size bounds the memory that reading it takes. */
+public final class ContractCodeCodec {
+    private static final Bytes TAG = Bytes.utf8("tallystick/code");
+    private static final int FORMAT = 1;
+    private static final int MAX_ID = 64;
+
+    private ContractCodeCodec() {}
+
+    /** The hash that names a version: SHA-256 of its encoding. */
+    public static Hash hash(ContractCode code) {
+        return Sha256.hash(encode(code));
+    }
+
+    /** At most {@link ContractCode#MAX_BYTES}. */
+    public static Bytes encode(ContractCode code) {
+        CanonicalWriter out = new CanonicalWriter(32 << 10)
+                .raw(TAG)
+                .u16(FORMAT)
+                .text(code.id().name())
+                .u32(code.version())
+                .bytes32(code.schema())
+                .text(code.mainClass())
+                .bytes32(code.settings())
+                .u32(code.classes().size());
+        code.classes().forEach((name, classFile) -> out.text(name).bytes32(classFile));
+        return out.toBytes();
+    }
+
+    /** Decodes code that fills the input exactly. */
+    public static ContractCode decode(Bytes encoded) throws MalformedException {
+        return CanonicalReader.whole(encoded, "contract code", ContractCodeCodec::read);
+    }
+
+    private static ContractCode read(CanonicalReader in) throws MalformedException {
+        if (!in.take(TAG)) {
+            throw new MalformedException("this is not the code of a contract: it does not begin with tallystick/code");
+        }
+        in.version("contract code", FORMAT);
+        return new ContractCode(
+                new ContractId(in.text("contract", MAX_ID)),
+                in.u32("version of the contract", Integer.MAX_VALUE),
+                in.bytes32("schema", ContractRef.MAX_SCHEMA),
+                in.text("main class", ContractCode.MAX_CLASS_NAME),
+                in.bytes32("settings", ContractCode.MAX_SETTINGS),
+                readClasses(in));
+    }
+
+    private static SortedMap<String, Bytes> readClasses(CanonicalReader in) throws MalformedException {
+        SortedMap<String, Bytes> classes = new TreeMap<>();
+        int count = in.u32("number of classes", ContractCode.MAX_CLASSES);
+        for (int i = 0; i < count; i++) {
+            String name = in.text("name of a class", ContractCode.MAX_CLASS_NAME);
+            if (!classes.isEmpty() && name.compareTo(classes.lastKey()) <= 0) {
+                throw new MalformedException("the names of the classes must ascend, without duplicates");
+            }
+            classes.put(name, in.bytes32("class file", ContractCode.MAX_BYTES));
+        }
+        return classes;
+    }
+}

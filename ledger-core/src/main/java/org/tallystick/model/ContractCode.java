@@ -1,0 +1,89 @@
+package org.tallystick.model;
+
+import java.util.Collections;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * One version of a contract as it stands on the ledger: all that a node needs to run it. Immutable. Making one runs and
+ * checks none of the classes.
+ *
+ * @param id the contract
+ * @param version from 1
+ * @param schema the contract's schema as JSON, at most {@link ContractRef#MAX_SCHEMA} bytes; empty for a contract without
+ *     records. It can be read without running the classes, and a node runs them only if they have this schema.
+ * @param mainClass the binary name of the class that implements the contract, such as {@code org.example.Guestbook}
+ * @param settings the encoded record that the constructor takes; empty if it takes nothing
+ * @param classes the class files by binary name, at most {@link #MAX_CLASSES}
+ */
+public record ContractCode(
+        ContractId id, int version, Bytes schema, String mainClass, Bytes settings, SortedMap<String, Bytes> classes) {
+    /** The most bytes in the encoding of one version. */
+    public static final int MAX_BYTES = 1 << 20;
+
+    /** The most classes of one version. */
+    public static final int MAX_CLASSES = 1_000;
+
+    /** The most bytes in the encoded settings. */
+    public static final int MAX_SETTINGS = 4 << 10;
+
+    /** The most characters in the name of a class. */
+    public static final int MAX_CLASS_NAME = 255;
+
+    private static final Pattern CLASS_NAME = Pattern.compile("[A-Za-z_$][\\w$]*(\\.[A-Za-z_$][\\w$]*)*");
+
+    /** The encoding adds at most this many bytes to the parts that are counted, and as many to each class. */
+    private static final int FRAME_BYTES = 128;
+
+    /**
+     * Checks the names and bounds, and copies the map.
+     *
+     * @throws IllegalArgumentException with the part that is out of bounds
+     */
+    public ContractCode {
+        Objects.requireNonNull(id, "id");
+        SortedMap<String, Bytes> byName = new TreeMap<>(); // in natural order, whatever the given map's
+        byName.putAll(classes);
+        classes = Collections.unmodifiableSortedMap(byName);
+        if (version < 1) {
+            throw new IllegalArgumentException("a contract's version counts from 1, not " + version);
+        }
+        classes.keySet().forEach(ContractCode::requireClassName);
+        requireClassName(mainClass);
+        if (!classes.containsKey(mainClass)) {
+            throw new IllegalArgumentException("the code of " + id + " lacks its main class " + mainClass);
+        }
+        requireAtMost(ContractRef.MAX_SCHEMA, schema.size(), "bytes in the schema of " + id);
+        requireAtMost(MAX_SETTINGS, settings.size(), "bytes in the settings of " + id);
+        requireAtMost(MAX_CLASSES, classes.size(), "classes in " + id);
+        long size = FRAME_BYTES + (long) schema.size() + mainClass.length() + settings.size();
+        for (var entry : classes.entrySet()) {
+            size += FRAME_BYTES
+                    + (long) entry.getKey().length()
+                    + entry.getValue().size();
+        }
+        requireAtMost(MAX_BYTES, size, "bytes in the code of " + id);
+    }
+
+    private static void requireClassName(String name) {
+        if (name.length() > MAX_CLASS_NAME || !CLASS_NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("the name of a class has at most " + MAX_CLASS_NAME
+                    + " ASCII letters, digits, '_', '$' and dots, unlike " + SafeText.line(name, MAX_CLASS_NAME));
+        }
+    }
+
+    private static void requireAtMost(int max, long count, String what) {
+        if (count > max) {
+            throw new IllegalArgumentException(
+                    "there are " + count + " " + what + "; at most " + max + " are possible");
+        }
+    }
+
+    /** Names the version, without its bytes. */
+    @Override
+    public String toString() {
+        return "version " + version + " of " + id + " (" + mainClass + ")";
+    }
+}
