@@ -29,7 +29,7 @@ public final class ContractCodeCodec {
     public static Bytes encode(ContractCode code) {
         CanonicalWriter out = new CanonicalWriter(32 << 10)
                 .raw(TAG)
-                .u16(FORMAT)
+                .u8(FORMAT)
                 .text(code.id().name())
                 .u32(code.version())
                 .bytes32(code.schema())
