@@ -78,6 +78,22 @@ final class ContractCommands {
         }
     }
 
+    /** The words of each of several calls or changes, between which a {@code +} stands as a word of its own. */
+    static List<List<String>> splitAtPlus(List<String> words) {
+        List<List<String>> parts = new ArrayList<>();
+        int start = 0;
+        for (int end = 0; end <= words.size(); end++) {
+            if (end == words.size() || words.get(end).equals("+")) {
+                parts.add(words.subList(start, end));
+                start = end + 1;
+            }
+        }
+        if (parts.size() > 1 && parts.contains(List.of())) {
+            throw Exit.USAGE.because("a + stands between two calls or changes, not before or after them");
+        }
+        return parts;
+    }
+
     private static ContractSchema.Operation operationNamed(String name, List<ContractSchema.Operation> operations) {
         for (ContractSchema.Operation operation : operations) {
             if (operation.type().name().equalsIgnoreCase(name)) {

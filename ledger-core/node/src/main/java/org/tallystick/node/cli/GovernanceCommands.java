@@ -44,7 +44,7 @@ final class GovernanceCommands {
 
     @Command(
             name = "propose",
-            description = "Propose a change; it replaces your open proposal.",
+            description = "Propose changes, all or none; they replace your open proposal.",
             footerHeading = "%nChanges:%n",
             footer = {
                 "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
@@ -77,14 +77,21 @@ final class GovernanceCommands {
         @CommandLine.ParentCommand
         private Tallystick program;
 
-        @Parameters(arity = "1..*", paramLabel = "CHANGE", description = "One of those below.")
-        private List<String> words;
+        @Parameters(
+                arity = "1..*",
+                paramLabel = "CHANGE",
+                description = "One of those below, or several with + between them.")
+        private List<String> changes;
 
         @Override
         public Reply run(RunningNode node) throws Exception {
             LedgerGovernance governance = node.ledger().governance();
+            List<Call<?>> calls = new ArrayList<>();
+            for (List<String> words : ContractCommands.splitAtPlus(changes)) {
+                calls.addAll(calls(node, words));
+            }
             Proposal proposal =
-                    governance.proposal(calls(node).toArray(Call<?>[]::new)).because(reason);
+                    governance.proposal(calls.toArray(Call<?>[]::new)).because(reason);
             Preview preview = governance.preview(proposal, Locale.ENGLISH).join();
             if (preview.obstacle().isPresent()) {
                 throw Exit.REJECTED.because(
@@ -98,7 +105,8 @@ final class GovernanceCommands {
             return replyAfterVote(node, result.resultOrThrow(), preview, result);
         }
 
-        private List<Call<?>> calls(RunningNode node) throws Exception {
+        /** The calls of one change. */
+        private List<Call<?>> calls(RunningNode node, List<String> words) throws Exception {
             Ledger ledger = node.ledger();
             if (words.get(0).equals("call")) {
                 ContractCommands.Typed call =
@@ -109,18 +117,18 @@ final class GovernanceCommands {
             String changeAndArgumentCount = words.get(0) + " " + (words.size() - 1);
             return switch (changeAndArgumentCount) {
                 case "release 1" -> List.of(ledger.governance().release(highestVersion(node, words.get(1)), AT_ONCE));
-                case "admit 1" -> admission(ledger, card());
-                case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(), ledger)));
+                case "admit 1" -> admission(ledger, card(words));
+                case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(words), ledger)));
                 case "replace 2" ->
                     List.of(new Change.ReplaceValidator(
-                            node.validator(words.get(1)).key(), validatorOf(card(), ledger)));
+                            node.validator(words.get(1)).key(), validatorOf(card(words), ledger)));
                 case "remove 1" ->
                     List.of(new Change.RemoveValidator(
                             node.validator(words.get(1)).key()));
-                case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(), ledger)));
+                case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(words), ledger)));
                 case "replace-governor 2" ->
                     List.of(new Change.ReplaceGovernor(
-                            node.governor(words.get(1)).account(), governorOf(card(), ledger)));
+                            node.governor(words.get(1)).account(), governorOf(card(words), ledger)));
                 case "remove-governor 1" ->
                     List.of(new Change.RemoveGovernor(
                             node.governor(words.get(1)).account()));
@@ -208,7 +216,7 @@ final class GovernanceCommands {
         }
 
         /** Reads the card that the last word names. */
-        private MemberCard card() throws IOException {
+        private MemberCard card(List<String> words) throws IOException {
             return MemberCard.read(program.file(words.get(words.size() - 1)));
         }
     }
