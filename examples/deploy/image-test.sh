@@ -4,9 +4,7 @@
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd)
 . "$root/.ci/tools.sh"
-tool buildah buildah
-tool mmdebstrap mmdebstrap
-tool ip iproute2
+tools buildah:buildah mmdebstrap:mmdebstrap ip:iproute2
 "$root/ledger-core/node/tallystick" --help >/dev/null
 work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT
