@@ -75,7 +75,7 @@ test('the genesis of the test vectors is read', async () => {
   const { chainId, network, time, contracts, config } = await readGenesis(vector('genesis'));
   assert.equal(chainId, VECTORS['genesis.chainId']);
   assert.deepEqual([network, time], ['demo', new Date(TIME).toISOString()]);
-  assert.deepEqual(contracts, [{ name: 'token', version: 1, schema: '' }]);
+  assert.deepEqual(contracts, [{ name: 'token', version: 1, schema: '', code: null }]);
   assert.deepEqual(
     config.validators.map(({ name }) => name),
     ['amsterdam', 'Súdwest-Fryslân'],

@@ -35,11 +35,12 @@ public final class GenesisCodec {
         return Sha256.hash(out.toArray());
     }
 
+    /** Of the contracts' code the encoding has only the hashes. */
     public static Bytes encode(Genesis genesis) {
         return new CanonicalWriter(2048).part(out -> write(genesis, out)).toBytes();
     }
 
-    /** Decodes a genesis that fills the input exactly. */
+    /** Decodes a genesis that fills the input exactly. It is {@linkplain Genesis#withoutClasses without classes}. */
     public static Genesis decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "genesis", GenesisCodec::read);
     }
@@ -56,6 +57,8 @@ public final class GenesisCodec {
         out.u32(genesis.contracts().size());
         for (ContractRef contract : genesis.contracts()) {
             out.text(contract.id().name()).u32(contract.version()).bytes32(contract.schema());
+            out.u8(contract.codeHash().isPresent() ? 1 : 0);
+            contract.codeHash().ifPresent(out::hash);
         }
         out.u32(genesis.accounts().size());
         for (GenesisAccount account : genesis.accounts()) {
@@ -81,12 +84,8 @@ public final class GenesisCodec {
         List<NodeId> nodes =
                 in.list(in.u32("number of nodes", Genesis.MAX_NODES), reader -> new NodeId(reader.publicKey("node")));
         Parameters parameters = ConfigCodec.readParameters(in);
-        List<ContractRef> contracts = in.list(
-                in.u32("number of contracts", Genesis.MAX_CONTRACTS),
-                reader -> new ContractRef(
-                        new ContractId(reader.text("contract", MAX_TEXT)),
-                        reader.u32("version of a contract", Integer.MAX_VALUE),
-                        reader.bytes32("schema of a contract", ContractRef.MAX_SCHEMA)));
+        List<ContractRef> contracts =
+                in.list(in.u32("number of contracts", Genesis.MAX_CONTRACTS), GenesisCodec::readContract);
         List<GenesisAccount> accounts = in.list(
                 in.u32("number of accounts", Genesis.MAX_ACCOUNTS),
                 reader -> new GenesisAccount(new AccountId(reader.hash("account")), AccountCodec.read(reader)));
@@ -94,5 +93,17 @@ public final class GenesisCodec {
                 version == GOVERNED ? Optional.of(GovernanceCodec.read(in)) : Optional.empty();
         return new Genesis(
                 network, timestamp, engine, validators, open == 1, nodes, parameters, contracts, accounts, governance);
+    }
+
+    private static ContractRef readContract(CanonicalReader in) throws MalformedException {
+        ContractId id = new ContractId(in.text("contract", MAX_TEXT));
+        int version = in.u32("version of a contract", Integer.MAX_VALUE);
+        Bytes schema = in.bytes32("schema of a contract", ContractRef.MAX_SCHEMA);
+        int hasCode = in.u8("whether a contract has code");
+        if (hasCode > 1) {
+            throw new MalformedException("whether a contract has code is 0 or 1, not " + hasCode);
+        }
+        Optional<Hash> code = hasCode == 1 ? Optional.of(in.hash("code of a contract")) : Optional.empty();
+        return new ContractRef(id, version, schema, code, Optional.empty());
     }
 }

@@ -45,9 +45,26 @@ public final class StateKeys {
         }
     }
 
-    /** The ledger's own key of a contract's schema, which is JSON. */
+    /** The ledger's own key of a contract's schema in force, which is JSON. */
     public static Bytes schema(ContractId contract) {
         return Bytes.utf8("s" + contract.name());
+    }
+
+    /** The ledger's own key of the schema of a version that is or was in force. */
+    public static Bytes schema(ContractId contract, int version) {
+        return new CanonicalWriter(72)
+                .u8('v')
+                .u32(version)
+                .raw(Bytes.utf8(contract.name()))
+                .toBytes();
+    }
+
+    /**
+     * The ledger's own key of all versions of a contract that are or were in force, the oldest first. Each has four bytes of
+     * version, eight of the height of its first block, and the hash of its code, or zeros for a built-in contract.
+     */
+    public static Bytes schemaHistory(ContractId contract) {
+        return Bytes.utf8("h" + contract.name());
     }
 
     /** The ledger's own key of an account's record, which exists once its keys are not just its first key. */

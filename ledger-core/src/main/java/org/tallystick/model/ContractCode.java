@@ -1,6 +1,13 @@
 package org.tallystick.model;
 
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +38,12 @@ public record ContractCode(
 
     /** The most characters in the name of a class. */
     public static final int MAX_CLASS_NAME = 255;
+
+    /** The ASCII text with which the encoding begins. */
+    public static final String TAG = "tallystick/code";
+
+    /** The number of the encoding's format, which follows the tag. */
+    public static final int FORMAT = 1;
 
     private static final Pattern CLASS_NAME = Pattern.compile("[A-Za-z_$][\\w$]*(\\.[A-Za-z_$][\\w$]*)*");
 
@@ -79,6 +92,67 @@ public record ContractCode(
             throw new IllegalArgumentException(
                     "there are " + count + " " + what + "; at most " + max + " are possible");
         }
+    }
+
+    /** The one encoding, which is uploaded and hashed. It is not compressed, and has at most {@link #MAX_BYTES}. */
+    public Bytes encode() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.writeBytes(TAG);
+            out.writeByte(FORMAT);
+            out.writeUTF(id.name()); // names are ASCII, so this is a length of two bytes and the characters
+            out.writeInt(version);
+            writeWithLength(schema, out);
+            out.writeUTF(mainClass);
+            writeWithLength(settings, out);
+            out.writeInt(classes.size());
+            for (var entry : classes.entrySet()) {
+                out.writeUTF(entry.getKey());
+                writeWithLength(entry.getValue(), out);
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException("writing to memory failed", e);
+        }
+        return Bytes.wrap(bytes.toByteArray());
+    }
+
+    private static void writeWithLength(Bytes value, DataOutputStream out) throws IOException {
+        out.writeInt(value.size());
+        out.write(value.toArray());
+    }
+
+    /** The hash that names this version: SHA-256 of its encoding. Computed at each call. */
+    public Hash hash() {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            encode().updateDigest(digest);
+            return Hash.of(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
+
+    /** One line for each part and class in which this code differs from your own build; empty if their hashes are equal. */
+    public List<String> differencesFrom(ContractCode own) {
+        List<String> lines = new ArrayList<>();
+        if (!id.equals(own.id) || version != own.version || !mainClass.equals(own.mainClass)) {
+            lines.add("this is " + this + ", and yours is " + own);
+        }
+        if (!schema.equals(own.schema)) {
+            lines.add("the schema differs");
+        }
+        if (!settings.equals(own.settings)) {
+            lines.add("the settings differ");
+        }
+        classes.forEach((name, classFile) -> {
+            if (!classFile.equals(own.classes.get(name))) {
+                lines.add("class " + name + (own.classes.containsKey(name) ? " differs" : " is not in your build"));
+            }
+        });
+        own.classes.keySet().stream()
+                .filter(name -> !classes.containsKey(name))
+                .forEach(name -> lines.add("class " + name + " is only in your build"));
+        return lines;
     }
 
     /** Names the version, without its bytes. */

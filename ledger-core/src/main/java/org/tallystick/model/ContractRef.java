@@ -1,28 +1,43 @@
 package org.tallystick.model;
 
 import java.util.Objects;
+import java.util.Optional;
 
 /**
- * A contract that the ledger lists, with the version that the ledger has agreed on.
+ * A contract that a genesis lists. The chain id commits to everything but {@code code}, which the hash stands for: a verifier
+ * needs no classes, and a node does. Immutable.
  *
  * @param id the contract
  * @param version from 1
- * @param schema what can be called, asked and announced in it, as JSON; empty for a contract without records, and for those
- *     of the library
+ * @param schema what can be called, asked and announced in it, as JSON; empty for a contract without records, and may be for
+ *     a built-in one
+ * @param codeHash the {@linkplain ContractCode#hash hash} of its code; empty for a built-in contract
+ * @param code its classes; empty also in a genesis that was read {@linkplain Genesis#withoutClasses without them}
  */
-public record ContractRef(ContractId id, int version, Bytes schema) {
+public record ContractRef(
+        ContractId id, int version, Bytes schema, Optional<Hash> codeHash, Optional<ContractCode> code) {
     /** The most bytes in a schema, which is one value of the state. */
     public static final int MAX_SCHEMA = 64 << 10;
 
-    /** Without a schema. */
+    /** A built-in contract. */
     public ContractRef(ContractId id, int version) {
         this(id, version, Bytes.EMPTY);
     }
 
-    /** Checks the version. */
+    /** A built-in contract with its schema. */
+    public ContractRef(ContractId id, int version, Bytes schema) {
+        this(id, version, schema, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Checks the bounds, and that the code is the one that the other parts describe.
+     *
+     * @throws IllegalArgumentException with the part that does not fit
+     */
     public ContractRef {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(schema, "schema");
+        Objects.requireNonNull(codeHash, "codeHash");
         if (version < 1) {
             throw new IllegalArgumentException("a contract's version counts from 1, not " + version);
         }
@@ -30,5 +45,27 @@ public record ContractRef(ContractId id, int version, Bytes schema) {
             throw new IllegalArgumentException(
                     "the schema of " + id + " has " + schema.size() + " bytes, at most " + MAX_SCHEMA);
         }
+        if (code.isPresent()) {
+            ContractCode given = code.get();
+            if (!given.id().equals(id)
+                    || given.version() != version
+                    || !given.schema().equals(schema)) {
+                throw new IllegalArgumentException(
+                        "the code given for version " + version + " of " + id + " has another name, version or schema");
+            }
+            if (!codeHash.equals(Optional.of(given.hash()))) {
+                throw new IllegalArgumentException("the code of " + id + " has the hash " + given.hash() + ", not "
+                        + codeHash.map(Hash::toHex).orElse("none"));
+            }
+        }
+    }
+
+    /** A contract with its code. */
+    public static ContractRef of(ContractCode code) {
+        return new ContractRef(code.id(), code.version(), code.schema(), Optional.of(code.hash()), Optional.of(code));
+    }
+
+    ContractRef withoutClasses() {
+        return new ContractRef(id, version, schema, codeHash, Optional.empty());
     }
 }

@@ -20,7 +20,7 @@ import org.tallystick.internal.text.TextBounds;
  * @param openNetwork whether any node may connect; otherwise only the validators' nodes and {@code nodes}
  * @param nodes nodes admitted beside the validators' own
  * @param parameters the first settings
- * @param contracts the contracts that every node must have, in ascending order, none twice
+ * @param contracts the first contracts, with the code of those that are not built in; in ascending order, none twice
  * @param accounts accounts that exist from the start with keys of their own, in ascending order of their id
  * @param governance the first governors; empty when validators and parameters never change
  */
@@ -140,6 +140,14 @@ public record Genesis(
         return new LedgerConfig(validators, parameters, governance);
     }
 
+    /** The same ledger with only the hashes of its contracts' code: enough to verify proofs, and not to run a node. */
+    public Genesis withoutClasses() {
+        List<ContractRef> hashes =
+                contracts.stream().map(ContractRef::withoutClasses).toList();
+        return new Genesis(
+                network, timestamp, engine, validators, openNetwork, nodes, parameters, hashes, accounts, governance);
+    }
+
     /** Whether the ledger has a contract from the start. */
     public boolean lists(ContractId contract) {
         return contracts.stream().anyMatch(listed -> listed.id().equals(contract));
@@ -204,12 +212,12 @@ public record Genesis(
             return this;
         }
 
-        /** Lists a contract, with its version from 1. */
+        /** Lists a built-in contract, with its version from 1. */
         public Builder contract(ContractId id, int version) {
             return contract(new ContractRef(id, version));
         }
 
-        /** Lists a contract: {@code contract(new Guestbook().ref())}. */
+        /** Lists a contract with its code: {@code contract(new Guestbook().ref())}. */
         public Builder contract(ContractRef value) {
             contracts.add(value);
             return this;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 
@@ -22,10 +23,15 @@ public record Versions(List<InForce> inForce, List<Release> coming) {
      *
      * @param name the contract's id
      * @param version from 1
-     * @param fingerprint as released; empty for a contract of the genesis
+     * @param code the hash of its code; empty for a built-in contract
      * @param since the height of the first block that it executes
      */
-    public record InForce(String name, int version, Optional<Hash> fingerprint, long since) {}
+    public record InForce(String name, int version, Optional<Hash> code, long since) {
+        /** A version of the genesis. */
+        public static InForce of(ContractRef listed) {
+            return new InForce(listed.id().name(), listed.version(), listed.codeHash(), 1);
+        }
+    }
 
     /** Copies the lists. */
     public Versions {
@@ -35,11 +41,7 @@ public record Versions(List<InForce> inForce, List<Release> coming) {
 
     /** What a ledger begins with. */
     public static Versions of(Genesis genesis) {
-        return new Versions(
-                genesis.contracts().stream()
-                        .map(listed -> new InForce(listed.id().name(), listed.version(), Optional.empty(), 1))
-                        .toList(),
-                List.of());
+        return new Versions(genesis.contracts().stream().map(InForce::of).toList(), List.of());
     }
 
     /** The version of a contract that is in force; 0 when the ledger has no such contract. */

@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
@@ -16,6 +15,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.ReceiptCodec;
@@ -24,6 +24,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.model.BlockHeader;
@@ -66,14 +67,9 @@ public final class GenesisState {
                 .forEach(account -> changes.put(
                         HashedKey.of(StateKey.account(account.id())),
                         Optional.of(AccountCodec.encode(account.record()))));
-        genesis.contracts().forEach(listed -> {
-            Bytes schema = schema(listed);
-            if (schema.size() > 0) {
-                changes.put(
-                        HashedKey.of(new StateKey(StateKeys.LEDGER, StateKeys.schema(listed.id()))),
-                        Optional.of(schema));
-            }
-        });
+        for (ContractRef listed : genesis.contracts()) {
+            changes.putAll(SchemaHistory.add(key -> null, Versions.InForce.of(listed), schema(listed)));
+        }
         if (genesis.governance().isPresent()) {
             put(changes, GovernanceContract.ID, GovernanceState.of(genesis.config()));
         }

@@ -3,41 +3,28 @@ package org.tallystick.internal.codec;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tallystick.codec.CanonicalReader;
-import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Hash;
 
-/** The one encoding of a version's code. It is not compressed, so its size bounds the memory that reading it takes. */
+/** Reads the {@linkplain ContractCode#encode encoding} of a version's code. It is not compressed, so its size bounds the memory that reading it takes. */
 public final class ContractCodeCodec {
-    private static final Bytes TAG = Bytes.utf8("tallystick/code");
-    private static final int FORMAT = 1;
+    private static final Bytes TAG = Bytes.utf8(ContractCode.TAG);
     private static final int MAX_ID = 64;
 
     private ContractCodeCodec() {}
 
-    /** The hash that names a version: SHA-256 of its encoding. */
+    /** {@link ContractCode#hash}. */
     public static Hash hash(ContractCode code) {
-        return Sha256.hash(encode(code));
+        return code.hash();
     }
 
-    /** At most {@link ContractCode#MAX_BYTES}. */
+    /** {@link ContractCode#encode}. */
     public static Bytes encode(ContractCode code) {
-        CanonicalWriter out = new CanonicalWriter(32 << 10)
-                .raw(TAG)
-                .u8(FORMAT)
-                .text(code.id().name())
-                .u32(code.version())
-                .bytes32(code.schema())
-                .text(code.mainClass())
-                .bytes32(code.settings())
-                .u32(code.classes().size());
-        code.classes().forEach((name, classFile) -> out.text(name).bytes32(classFile));
-        return out.toBytes();
+        return code.encode();
     }
 
     /** Decodes code that fills the input exactly. */
@@ -49,7 +36,7 @@ public final class ContractCodeCodec {
         if (!in.take(TAG)) {
             throw new MalformedException("this is not the code of a contract: it does not begin with tallystick/code");
         }
-        in.version("contract code", FORMAT);
+        in.version("contract code", ContractCode.FORMAT);
         return new ContractCode(
                 new ContractId(in.text("contract", MAX_ID)),
                 in.u32("version of the contract", Integer.MAX_VALUE),

@@ -1,6 +1,7 @@
 package org.tallystick.internal.codec;
 
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,12 +13,14 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
@@ -179,18 +182,41 @@ public final class GenesisJson {
         List<ContractRef> contracts = new ArrayList<>();
         Set<ContractId> seen = new HashSet<>();
         for (JsonNode item : list.list(Genesis.MAX_CONTRACTS)) {
-            JsonNode schema = item.members().get("schema"); // optional
-            Map<String, JsonNode> in = item.object(schema == null ? CONTRACT : with(CONTRACT, "schema"));
-            JsonNode idNode = in.get("id");
-            ContractId id = idNode.make(() -> new ContractId(idNode.text()));
-            requireNew(seen, id, idNode);
-            contracts.add(item.make(() -> new ContractRef(
-                    id,
-                    in.get("version").natural(),
-                    schema == null ? Bytes.EMPTY : Bytes.utf8(JsonText.print(JsonText.valueOf(schema))))));
+            ContractRef contract = contract(item);
+            requireNew(seen, contract.id(), item.members().get("id"));
+            contracts.add(contract);
         }
         contracts.sort((a, b) -> a.id().compareTo(b.id()));
         return contracts;
+    }
+
+    private static ContractRef contract(JsonNode item) throws MalformedException {
+        Set<String> members = CONTRACT;
+        for (String optional : List.of("schema", "code_hash", "code")) {
+            members = item.members().containsKey(optional) ? with(members, optional) : members;
+        }
+        Map<String, JsonNode> in = item.object(members);
+        JsonNode id = in.get("id");
+        JsonNode schema = in.get("schema");
+        JsonNode hash = in.get("code_hash");
+        JsonNode code = in.get("code");
+        return item.make(() -> new ContractRef(
+                id.make(() -> new ContractId(id.text())),
+                in.get("version").natural(),
+                schema == null ? Bytes.EMPTY : Bytes.utf8(JsonText.print(JsonText.valueOf(schema))),
+                hash == null ? Optional.empty() : Optional.of(hash.make(() -> Hash.fromHex(hash.text()))),
+                code == null ? Optional.empty() : Optional.of(code(code))));
+    }
+
+    private static ContractCode code(JsonNode base64) throws MalformedException {
+        Bytes encoded = base64.make(() -> Bytes.wrap(Base64.getDecoder().decode(base64.text())));
+        try {
+            return ContractCodeCodec.decode(encoded);
+        } catch (MalformedException e) {
+            return base64.make(() -> {
+                throw new IllegalArgumentException(e.getMessage(), e); // so that the message names the place
+            });
+        }
     }
 
     private static List<GenesisAccount> accounts(JsonNode list) throws MalformedException {

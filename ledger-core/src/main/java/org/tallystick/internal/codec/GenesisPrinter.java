@@ -2,6 +2,7 @@ package org.tallystick.internal.codec;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.model.Bytes;
@@ -72,6 +73,10 @@ final class GenesisPrinter {
         if (contract.schema().size() > 0) {
             entry.put("schema", GenesisJson.schema(contract));
         }
+        contract.codeHash().ifPresent(hash -> entry.put("code_hash", hash.toHex()));
+        contract.code()
+                .ifPresent(code -> entry.put(
+                        "code", Base64.getEncoder().encodeToString(code.encode().toArray())));
         return entry;
     }
 

@@ -137,7 +137,7 @@ public final class CarriedContracts {
         List<Contract<?>> found = new ArrayList<>();
         List<InForce> missing = new ArrayList<>();
         for (InForce inForce : versions.inForce()) {
-            find(inForce.name(), inForce.version(), inForce.fingerprint())
+            find(inForce.name(), inForce.version(), inForce.code())
                     .ifPresentOrElse(found::add, () -> missing.add(inForce));
         }
         return new Selection(versions, ContractSet.of(found, verifier), missing);

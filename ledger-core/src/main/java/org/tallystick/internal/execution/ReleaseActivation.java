@@ -3,7 +3,6 @@ package org.tallystick.internal.execution;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
@@ -15,6 +14,7 @@ import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
@@ -46,12 +46,11 @@ final class ReleaseActivation {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
                 } else {
-                    StateKey schema = new StateKey(StateKeys.LEDGER, StateKeys.schema(new ContractId(release.name())));
-                    block.changes()
-                            .put(
-                                    HashedKey.of(schema),
-                                    RegistryState.schema(registry, release.name())
-                                            .filter(json -> json.size() > 0));
+                    Bytes schema =
+                            RegistryState.schema(registry, release.name()).orElseThrow();
+                    var version = new Versions.InForce(
+                            release.name(), release.version(), Optional.of(release.fingerprint()), since);
+                    block.changes().putAll(SchemaHistory.add(block, version, schema));
                 }
                 RegistryState.activate(registry, release, since)
                         .forEach((key, value) -> block.changes().put(key(RegistryContract.ID, key), value));

@@ -83,7 +83,7 @@ public final class NodeRoutes {
     }
 
     private GenesisDocument genesis() {
-        Genesis genesis = ledger.genesis();
+        Genesis genesis = ledger.genesis().withoutClasses();
         return new GenesisDocument(ledger.chainId(), GenesisCodec.encode(genesis), GenesisJson.print(genesis));
     }
 

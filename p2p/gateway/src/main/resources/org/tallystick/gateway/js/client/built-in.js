@@ -10,7 +10,7 @@ const SCHEMA_HASHES = new Map([
   ['attachments', '57dddb68b8859c6a39b3f0ca2bb123ff82f615a395865033483d9c4fbef0c213'],
   ['governance', '2debe11ffb2b5d3439bea5bbd68821d19975e1675a9cb53e135c0b28116a6c8e'],
   ['members', '2daafd7cc5f4bd688bfd5d27db59f9e9c5975ff9c41f3c202b67c88f7975ea59'],
-  ['registry', 'af8978468fc6e2f128826f6eff9b0e9794fba8dad9dc679ebf9baeb1be7df720'],
+  ['registry', '6dfeb55742b886fca94b1b479b4f842a76833a38b177c72f0681fe0886c31aeb'],
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
 

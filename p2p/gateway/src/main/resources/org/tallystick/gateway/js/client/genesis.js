@@ -25,7 +25,8 @@ import { instantText } from './values.js';
  * @property {string} network its name for people
  * @property {string} time
  * @property {string} engine the name of the consensus engine
- * @property {{name: string, version: number, schema: string}[]} contracts a built-in one has an empty schema
+ * @property {{name: string, version: number, schema: string, code: string | null}[]} contracts `code` is the hash of
+ *   the classes; a built-in contract has none, and an empty schema
  * @property {Config} config
  */
 
@@ -184,6 +185,7 @@ export async function readGenesis(bytes) {
       name: input.text(),
       version: input.uint(U32),
       schema: fromUtf8(input.bytes(U32)),
+      code: input.flag() ? input.hash() : null,
     }));
     input.list(U32, () => skipAccount(input));
     const governance = version === GOVERNED_GENESIS_VERSION ? readGovernance(input) : null;
