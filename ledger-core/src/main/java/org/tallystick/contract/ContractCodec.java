@@ -82,6 +82,7 @@ public final class ContractCodec {
                 eventTypes,
                 reasonTypes,
                 tables,
+                classes.personalRecords(),
                 new TreeMap<>(classes.labels()));
         this.ref = new ContractRef(id, contract.version(), Bytes.utf8(schema.toJson()));
     }

@@ -35,6 +35,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.RecordType;
@@ -74,6 +75,7 @@ final class RecordClasses implements Binding {
     private final Map<String, RecordType> records = new HashMap<>();
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<String, Class<?>> attached = new HashMap<>(); // by the name of Attachment<…>
+    private final SortedMap<String, PersonalRecord> personalRecords = new TreeMap<>();
     private boolean allowsPersonal; // the records are part of an attachment, and never stand on the ledger
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
 
@@ -207,11 +209,7 @@ final class RecordClasses implements Binding {
         for (RecordComponent component : type.getRecordComponents()) {
             FieldType field =
                     of(new DeclaredType(component.getAnnotatedType(), variables), use.in(component.getName()));
-            Optional<String> unit =
-                    Optional.ofNullable(component.getAnnotation(Unit.class)).map(Unit::value);
-            fields.add(new RecordType.Field(
-                    component.getName(), field, component.isAnnotationPresent(Published.class), unit));
-            collectLabels(type.getSimpleName() + "." + component.getName(), component);
+            fields.add(field(component, field));
         }
         String full = nameWithArguments(type, variables, use);
         register(full, type);
@@ -223,6 +221,13 @@ final class RecordClasses implements Binding {
         }
         records.put(full, made);
         return made;
+    }
+
+    private RecordType.Field field(RecordComponent component, FieldType type) {
+        collectLabels(component.getDeclaringRecord().getSimpleName() + "." + component.getName(), component);
+        Optional<String> unit =
+                Optional.ofNullable(component.getAnnotation(Unit.class)).map(Unit::value);
+        return new RecordType.Field(component.getName(), type, component.isAnnotationPresent(Published.class), unit);
     }
 
     /** The name of a record in the schema, such as {@code Pay} or {@code Signed<Consent>}. */
@@ -362,7 +367,12 @@ final class RecordClasses implements Binding {
 
     /** On the ledger an attachment is a record with one field, its {@link Deposit}. */
     private RecordType attachment(Class<?> personal, Use use) {
+        if (allowsPersonal) {
+            throw new IllegalArgumentException(
+                    use.path() + " is an attachment inside a @Personal record; put it in the call");
+        }
         PersonalCodec.of(personal); // rejects a record that cannot be an attachment
+        personalRecords.put(personal.getSimpleName(), personalRecord(personal));
         String name = "Attachment<" + personal.getSimpleName() + ">";
         register(personal.getSimpleName(), personal);
         register(name, Attachment.class);
@@ -373,6 +383,28 @@ final class RecordClasses implements Binding {
                         "deposit", record(Deposit.class, Map.of(), use.in("deposit")), false, Optional.empty())));
     }
 
+    private PersonalRecord personalRecord(Class<?> personal) {
+        List<RecordType.Field> fields = new ArrayList<>();
+        List<String> blobs = new ArrayList<>();
+        for (RecordComponent component : personal.getRecordComponents()) {
+            boolean isBlob = component.getType() == Blob.class;
+            if (isBlob) {
+                blobs.add(component.getName());
+            }
+            fields.add(field(component, isBlob ? Basic.NOTHING : ofPersonal(component)));
+        }
+        collectLabels(personal.getSimpleName(), personal);
+        return new PersonalRecord(
+                new RecordType(personal.getSimpleName(), fields),
+                personal.getAnnotation(Personal.class).value(),
+                blobs);
+    }
+
+    /** The records that attachments hold, in the order of their names. */
+    List<PersonalRecord> personalRecords() {
+        return List.copyOf(personalRecords.values());
+    }
+
     /** The personal records, by the name of the type that holds each. */
     Map<String, Class<?>> attached() {
         return attached;
@@ -381,6 +413,10 @@ final class RecordClasses implements Binding {
     /** The type of a field of a personal record, in which others may be nested. */
     FieldType ofPersonal(RecordComponent component) {
         allowsPersonal = true;
-        return of(new DeclaredType(component.getAnnotatedType(), Map.of()), new Use(component.getName(), false, 1));
+        try {
+            return of(new DeclaredType(component.getAnnotatedType(), Map.of()), new Use(component.getName(), false, 1));
+        } finally {
+            allowsPersonal = false;
+        }
     }
 }

@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.schema.SchemaHistory;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
@@ -24,6 +24,7 @@ import org.tallystick.model.SafeText;
  * @param events what receipts can have
  * @param reasons why calls and queries revert
  * @param tables in the order of their numbers, from 1
+ * @param personal the records that attachments hold, in the order of their names
  * @param labels what people read, by language and path: a record, {@code Record.field} or {@code Enum.VALUE}
  */
 public record ContractSchema(
@@ -34,6 +35,7 @@ public record ContractSchema(
         List<RecordType> events,
         List<RecordType> reasons,
         List<Table> tables,
+        List<PersonalRecord> personal,
         SortedMap<String, SortedMap<String, String>> labels) {
     /** A path in braces, as group 2. Group 1 is the quotation mark that a label may have on both sides of it. */
     private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
@@ -61,6 +63,35 @@ public record ContractSchema(
         }
     }
 
+    /**
+     * The record that an attachment holds. A field of the type {@code Attachment<Name>} refers to it by its name.
+     *
+     * @param type its fields; a blob has the type {@link FieldType.Basic#NOTHING}, as its bytes are no part of a value
+     * @param retentionClass the name of its retention class
+     * @param blobs the names of the fields that are blobs, in the order of the fields
+     */
+    public record PersonalRecord(RecordType type, String retentionClass, List<String> blobs) {
+        /** Checks that each blob is a field. */
+        public PersonalRecord {
+            Objects.requireNonNull(retentionClass, "retentionClass");
+            blobs = List.copyOf(blobs);
+            List<String> possible = type.fields().stream()
+                    .filter(field -> field.type() == FieldType.Basic.NOTHING)
+                    .map(RecordType.Field::name)
+                    .filter(blobs::contains)
+                    .toList();
+            if (!possible.equals(blobs)) {
+                throw new IllegalArgumentException(
+                        "the blobs of " + type.name() + " are fields of the type nothing, in their order");
+            }
+        }
+
+        /** Whether a field is a blob: bytes of any length. Every other field is kept as JSON. */
+        public boolean isBlob(String field) {
+            return blobs.contains(field);
+        }
+    }
+
     /** Copies the lists. */
     public ContractSchema {
         calls = List.copyOf(calls);
@@ -68,31 +99,32 @@ public record ContractSchema(
         events = List.copyOf(events);
         reasons = List.copyOf(reasons);
         tables = List.copyOf(tables);
+        personal = List.copyOf(personal);
         labels = new TreeMap<>(labels);
     }
 
     /** The same without labels: what the encoding of calls, state and events follows from. */
     public ContractSchema withoutLabels() {
-        return new ContractSchema(contract, version, calls, queries, events, reasons, tables, new TreeMap<>());
-    }
-
-    /** The same with the events and reasons of an earlier version as well. */
-    public ContractSchema withReceiptsOf(ContractSchema older) {
         return new ContractSchema(
-                contract,
-                version,
-                calls,
-                queries,
-                union(older.events, events),
-                union(older.reasons, reasons),
-                tables,
-                labels);
+                contract, version, calls, queries, events, reasons, tables, personal, new TreeMap<>());
     }
 
-    private static List<RecordType> union(List<RecordType> older, List<RecordType> newer) {
-        SortedMap<String, RecordType> byName = new TreeMap<>();
-        Stream.concat(older.stream(), newer.stream()).forEach(type -> byName.put(type.name(), type));
-        return List.copyOf(byName.values());
+    /**
+     * The same with all that earlier versions had and this one has dropped. As a name never changes its meaning, the
+     * result reads everything that any of them wrote. Where they differ, it has the labels of the latest.
+     *
+     * @param earlier schemas of the same contract that were in force before this one, oldest first
+     */
+    public ContractSchema withHistory(List<ContractSchema> earlier) {
+        return earlier.isEmpty() ? this : SchemaHistory.union(earlier, this);
+    }
+
+    /** The personal record of a name, or the one that a type such as {@code Attachment<Name>} holds. */
+    public Optional<PersonalRecord> personalRecord(String name) {
+        return personal.stream()
+                .filter(record -> name.equals(record.type().name())
+                        || name.equals("Attachment<" + record.type().name() + ">"))
+                .findFirst();
     }
 
     /** The schema as JSON, always in the same way; {@code ledger-core/docs/reference/formats.md} has the layout. */

@@ -3,6 +3,7 @@ package org.tallystick.schema;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /** The type of a value in a contract's records. {@code ledger-core/docs/reference/formats.md} specifies the encoding of each. */
 public sealed interface FieldType
@@ -118,10 +119,17 @@ public sealed interface FieldType
 
     /** An enum of 1 to 255 names. A later version of the contract may add names at the end. */
     record Choice(String name, List<String> values) implements FieldType {
-        /** Checks the number of values. */
+        private static final Pattern NAME = Pattern.compile("[A-Z][A-Za-z0-9_]{0,63}");
+        private static final Pattern VALUE = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,63}");
+
+        /** Checks the names and the number of values. */
         public Choice {
             values = List.copyOf(values);
-            if (!values.stream().allMatch(value -> value.matches("[A-Za-z][A-Za-z0-9_]{0,63}"))) {
+            if (!NAME.matcher(name).matches()) { // or it could pass for a basic type
+                throw new IllegalArgumentException(
+                        "an enum's name is A-Z, then at most 63 ASCII letters, digits and _, not " + name);
+            }
+            if (!values.stream().allMatch(VALUE.asMatchPredicate())) {
                 throw new IllegalArgumentException(
                         "the values of an enum have ASCII letters, digits and _, not " + values);
             }
@@ -136,7 +144,7 @@ public sealed interface FieldType
         }
     }
 
-    /** A choice between records, as of a sealed interface. The record's name is encoded before its fields. */
+    /** A choice between records, as of a sealed interface. The record's name is encoded before its fields, so a later version of the contract may add records. */
     record Variant(List<RecordType> options) implements FieldType {
         /** Copies the list. */
         public Variant {

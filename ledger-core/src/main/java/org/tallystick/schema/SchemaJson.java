@@ -15,13 +15,16 @@ import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractId;
 import org.tallystick.schema.ContractSchema.Operation;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.ContractSchema.Table;
 
 /** The JSON form of a schema. Records and enums stand once, by name, under {@code types}. */
 final class SchemaJson {
     private static final int MAX_ITEMS = 10_000;
     private static final int MAX_DEPTH = 16;
-    private static final int MAX_USES = 10_000;
+
+    /** The most types and values of enums that a schema has when each name is replaced by what it stands for. */
+    private static final int MAX_PARTS = 100_000;
 
     private final SortedMap<String, Object> types = new TreeMap<>();
 
@@ -37,6 +40,9 @@ final class SchemaJson {
         all.put("events", schema.events().stream().map(json::define).toList());
         all.put("reasons", schema.reasons().stream().map(json::define).toList());
         all.put("tables", schema.tables().stream().map(json::table).toList());
+        if (!schema.personal().isEmpty()) {
+            all.put("personal", schema.personal().stream().map(json::personal).toList());
+        }
         all.put("types", json.types);
         all.put("labels", schema.labels());
         return JsonText.print(all);
@@ -51,6 +57,11 @@ final class SchemaJson {
     private Object table(Table table) {
         return object(
                 "name", table.name(), "key", type(table.key()), "value", type(table.value()), "listed", table.listed());
+    }
+
+    private Object personal(PersonalRecord record) {
+        return object(
+                "name", define(record.type()), "retentionClass", record.retentionClass(), "blobs", record.blobs());
     }
 
     /** Adds a record's fields to {@link #types}, and returns the name by which the schema refers to it. */
@@ -113,6 +124,7 @@ final class SchemaJson {
                         reader.records(member(all, "events")),
                         reader.records(member(all, "reasons")),
                         reader.tables(member(all, "tables")),
+                        all.containsKey("personal") ? reader.personal(all.get("personal")) : List.of(),
                         labels));
         if (!schema.toJson().equals(json)) {
             throw new MalformedException("the schema is not written as its own printed form");
@@ -131,7 +143,7 @@ final class SchemaJson {
     /** Finds types by their names. */
     private static final class Reader {
         private final Map<String, JsonNode> types;
-        private int uses; // of records; bounded, as a few types that use one another can expand exponentially
+        private int parts; // bounded, as a few types that use one another can expand exponentially
 
         Reader(Map<String, JsonNode> types) {
             this.types = types;
@@ -159,6 +171,18 @@ final class SchemaJson {
             return tables;
         }
 
+        List<PersonalRecord> personal(JsonNode list) throws MalformedException {
+            List<PersonalRecord> records = new ArrayList<>();
+            for (JsonNode item : list.list(MAX_ITEMS)) {
+                Map<String, JsonNode> members = item.members();
+                records.add(new PersonalRecord(
+                        record(member(members, "name"), 0),
+                        member(members, "retentionClass").text(),
+                        texts(member(members, "blobs").list(RecordType.MAX_FIELDS))));
+            }
+            return records;
+        }
+
         List<RecordType> records(JsonNode names) throws MalformedException {
             return records(names, 0);
         }
@@ -172,10 +196,10 @@ final class SchemaJson {
         }
 
         private RecordType record(JsonNode name, int depth) throws MalformedException {
-            if (depth > MAX_DEPTH || ++uses > MAX_USES) {
-                throw name.error(
-                        "types are nested more than " + MAX_DEPTH + " deep, or used more than " + MAX_USES + " times");
+            if (depth > MAX_DEPTH) {
+                throw name.error("types are nested more than " + MAX_DEPTH + " deep");
             }
+            count(name, 1);
             List<RecordType.Field> fields = new ArrayList<>();
             for (JsonNode item : member(types, name.text()).list(RecordType.MAX_FIELDS)) {
                 Map<String, JsonNode> members = item.members();
@@ -191,6 +215,7 @@ final class SchemaJson {
         }
 
         private FieldType type(JsonNode node, int depth) throws MalformedException {
+            count(node, 1);
             Map<String, JsonNode> members = node.members();
             JsonNode name = member(members, "type");
             return switch (name.text()) {
@@ -215,11 +240,23 @@ final class SchemaJson {
             if (items.isEmpty() || items.get(0).value() instanceof Map) {
                 return record(name, depth);
             }
+            count(name, items.size());
+            return new FieldType.Choice(name.text(), texts(items));
+        }
+
+        private void count(JsonNode at, int more) throws MalformedException {
+            parts += more;
+            if (parts > MAX_PARTS) {
+                throw at.error("written out in full, the types have more than " + MAX_PARTS + " parts");
+            }
+        }
+
+        private static List<String> texts(List<JsonNode> items) throws MalformedException {
             List<String> values = new ArrayList<>();
             for (JsonNode item : items) {
                 values.add(item.text());
             }
-            return new FieldType.Choice(name.text(), values);
+            return values;
         }
     }
 }

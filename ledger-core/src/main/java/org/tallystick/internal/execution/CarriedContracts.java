@@ -107,7 +107,7 @@ public final class CarriedContracts {
                         .filter(old -> old.version() < next.version())
                         .flatMap(old -> old.asRecords().stream())
                         .forEach(old -> SchemaEvolution.requireReadable(
-                                old.codec().schema(), now.codec().schema())));
+                                List.of(old.codec().schema()), now.codec().schema())));
     }
 
     private Stream<Contract<?>> versions(String name) {
@@ -219,7 +219,7 @@ public final class CarriedContracts {
                         .filter(version -> version.version() <= now.version())
                         .flatMap(version -> version.asRecords().stream())
                         .map(version -> version.codec().schema())
-                        .reduce((older, newer) -> newer.withReceiptsOf(older))
+                        .reduce((older, newer) -> newer.withHistory(List.of(older)))
                         .orElseThrow())
                 .toList();
     }

@@ -1,107 +1,244 @@
 package org.tallystick.internal.schema;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.ContractSchema.Operation;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
-/** The rule between the versions of a contract: calls, records and tables stay, and enums grow at their end. */
+/**
+ * The rule between the versions of a contract: a name never changes its meaning in the contract's whole history.
+ *
+ * <ul>
+ *   <li>A record keeps its fields with their order, types, limits and units. It may go out of use and come back.
+ *   <li>An enum may get values at its end, and a sealed interface more records, wherever they are used.
+ *   <li>Calls and queries stay, with their answers. Tables stay, with their numbers.
+ *   <li>A personal record keeps its blobs and its retention class.
+ * </ul>
+ *
+ * <p>The registry runs this on schemas that anyone may have written. The result depends on the arguments alone, the work
+ * is in proportion to their size, and no schema makes it throw.
+ */
 public final class SchemaEvolution {
-    private SchemaEvolution() {}
+    /** The most problems that are reported. */
+    public static final int MAX_PROBLEMS = 20;
+
+    private static final int MAX_QUOTED = 400;
+
+    private final ContractSchema next;
+    private final Map<String, FieldType> types;
+
+    /** By what they are about, so that each thing is reported once: against the latest version that it differs from. */
+    private final Map<String, String> problems = new LinkedHashMap<>();
+
+    private SchemaEvolution(ContractSchema next) {
+        this.next = next;
+        this.types = new NamedTypes(next).byName();
+    }
 
     /**
-     * Checks that what an earlier version has written means the same to a later one.
-     *
-     * @throws IllegalArgumentException with each record and table that differs
+     * As {@link #problems(List, ContractSchema)}, for schemas as the ledger holds them: JSON, or no bytes for a contract
+     * without records. Also checks that the schema can be read, and names the contract and version that it comes with.
      */
-    public static void requireReadable(ContractSchema before, ContractSchema now) {
-        List<String> problems = new ArrayList<>();
-        problems.addAll(changedTypes(before, now));
-        problems.addAll(removedCalls(before, now));
-        problems.addAll(changedTables(before, now));
-        if (!problems.isEmpty()) {
-            throw new IllegalArgumentException("version " + now.version() + " of " + now.contract()
-                    + " cannot read what version " + before.version() + " wrote: " + String.join("; ", problems));
+    public static List<String> problems(List<Bytes> everInForce, ContractId contract, int version, Bytes next) {
+        boolean isRaw = next.size() == 0;
+        if (everInForce.stream().anyMatch(earlier -> (earlier.size() == 0) != isRaw)) {
+            return List.of(contract + " cannot change between records and raw bytes; release it under another name");
+        } else if (isRaw) {
+            return List.of();
         }
-    }
-
-    /** A record or enum may go out of use, but its name never gets another meaning. */
-    private static List<String> changedTypes(ContractSchema before, ContractSchema now) {
-        Map<?, ?> newTypes = types(now);
-        List<String> problems = new ArrayList<>();
-        types(before).forEach((name, old) -> {
-            Object present = newTypes.get(name);
-            if (present != null && !present.equals(old) && !isGrownEnum((List<?>) old, (List<?>) present)) {
-                problems.add(name + " was " + old + " and is " + present + "; make another record beside it");
-            }
-        });
-        return problems;
-    }
-
-    private static List<String> removedCalls(ContractSchema before, ContractSchema now) {
-        List<String> present = callNames(now);
-        return callNames(before).stream()
-                .filter(name -> !present.contains(name))
-                .map(name -> "the call " + name + " must stay, as some may be pending; its rule may revert")
-                .toList();
-    }
-
-    private static List<String> callNames(ContractSchema schema) {
-        return schema.calls().stream().map(call -> call.type().name()).toList();
-    }
-
-    private static List<String> changedTables(ContractSchema before, ContractSchema now) {
-        List<String> problems = new ArrayList<>();
-        for (int i = 0; i < before.tables().size(); i++) {
-            ContractSchema.Table table = before.tables().get(i);
-            if (i >= now.tables().size() || !isSameTable(table, now.tables().get(i))) {
-                problems.add("table " + table.name() + " must stay number " + (i + 1) + ", with the same key and value,"
-                        + " and listed or not as before");
-            }
-        }
-        return problems;
-    }
-
-    private static boolean isSameTable(ContractSchema.Table before, ContractSchema.Table now) {
-        return now.name().equals(before.name())
-                && now.key().equals(before.key())
-                && now.listed() == before.listed()
-                && isReadable(before.value(), now.value());
-    }
-
-    /** Records may come beside those that a table had; each has its name before it. */
-    private static boolean isReadable(FieldType before, FieldType now) {
-        if (before instanceof FieldType.Variant old && now instanceof FieldType.Variant more) {
-            return names(more).containsAll(names(old));
-        }
-        boolean sameEnum = before instanceof FieldType.Choice old
-                && now instanceof FieldType.Choice more
-                && old.name().equals(more.name());
-        return sameEnum || before.equals(now);
-    }
-
-    private static List<String> names(FieldType.Variant variant) {
-        return variant.options().stream().map(RecordType::name).toList();
-    }
-
-    private static boolean isGrownEnum(List<?> before, List<?> now) {
-        boolean isEnum = !before.isEmpty() && before.get(0) instanceof String;
-        return isEnum
-                && now.size() > before.size()
-                && now.subList(0, before.size()).equals(before);
-    }
-
-    /** The types of a schema by name, as its JSON has them: a record is a list of fields, an enum a list of names. */
-    private static Map<?, ?> types(ContractSchema schema) {
         try {
-            return (Map<?, ?>)
-                    JsonText.valueOf(JsonText.parse(schema.toJson()).members().get("types"));
+            ContractSchema schema = parse(next);
+            if (!schema.contract().equals(contract) || schema.version() != version) {
+                return List.of("the schema is that of " + schema.contract() + " version " + schema.version()
+                        + ", not of " + contract + " version " + version);
+            }
+            List<ContractSchema> earlier = new ArrayList<>();
+            for (Bytes json : everInForce) {
+                earlier.add(parse(json));
+            }
+            return problems(earlier, schema);
         } catch (MalformedException e) {
-            throw new IllegalStateException("a schema cannot read its own JSON", e);
+            return List.of("the schema cannot be read: " + SafeText.line(e.getMessage(), MAX_QUOTED));
         }
+    }
+
+    private static ContractSchema parse(Bytes json) throws MalformedException {
+        String text = new String(json.toArray(), StandardCharsets.UTF_8);
+        if (!Bytes.utf8(text).equals(json)) {
+            throw new MalformedException("it is not UTF-8");
+        }
+        return ContractSchema.parse(text);
+    }
+
+    /**
+     * Says why a schema cannot follow those that were in force, each problem in one line with what to do.
+     *
+     * @param everInForce all earlier schemas of the contract, oldest first; empty for its first version
+     * @return at most {@link #MAX_PROBLEMS}; empty if the schema may be released
+     */
+    public static List<String> problems(List<ContractSchema> everInForce, ContractSchema next) {
+        List<String> problems = SchemaForm.problems(next);
+        if (problems.isEmpty()) {
+            SchemaEvolution evolution = new SchemaEvolution(next);
+            for (int i = everInForce.size() - 1; i >= 0; i--) {
+                evolution.compareWith(everInForce.get(i));
+            }
+            problems = List.copyOf(evolution.problems.values());
+        }
+        if (problems.isEmpty()) {
+            problems = SchemaForm.problemsOfSize(next.withHistory(everInForce));
+        }
+        return problems.stream().limit(MAX_PROBLEMS).toList();
+    }
+
+    /** Throws {@link IllegalArgumentException} with all {@link #problems(List, ContractSchema)}, if there are any. */
+    public static void requireReadable(List<ContractSchema> everInForce, ContractSchema next) {
+        List<String> problems = problems(everInForce, next);
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException("version " + next.version() + " of " + next.contract()
+                    + " cannot be released:\n- " + String.join("\n- ", problems));
+        }
+    }
+
+    private void compareWith(ContractSchema before) {
+        String when = " in version " + before.version();
+        Map<String, FieldType> oldTypes = new NamedTypes(before).byName();
+        oldTypes.forEach((name, old) -> compareType(name, old, when));
+        compareOperations("call", before.calls(), next.calls(), when, "some may be pending");
+        compareOperations("query", before.queries(), next.queries(), when, "other contracts and clients may ask it");
+        for (int i = 0; i < before.tables().size(); i++) {
+            compareTable(i, before.tables().get(i), when);
+        }
+        Map<String, PersonalRecord> personal = new HashMap<>();
+        next.personal().forEach(record -> personal.put(record.type().name(), record));
+        for (PersonalRecord old : before.personal()) {
+            comparePersonal(old, Optional.ofNullable(personal.get(old.type().name())), when);
+        }
+    }
+
+    private void compareType(String name, FieldType old, String when) {
+        FieldType present = types.get(name);
+        if (present == null || isSameOrGrown(old, present)) {
+            return;
+        }
+        String advice = old instanceof FieldType.Choice
+                ? "an enum keeps its values in their order, and gets new ones at its end"
+                : "a record never changes, so leave it as it was and give the new one another name";
+        report(
+                "type " + name,
+                name + " was " + definition(old) + when + " and is now " + definition(present) + "; " + advice);
+    }
+
+    private static String definition(FieldType type) {
+        return SafeText.line(TypeNotation.definition(type), MAX_QUOTED);
+    }
+
+    private static String notation(FieldType type) {
+        return SafeText.line(TypeNotation.of(type), MAX_QUOTED);
+    }
+
+    private void compareOperations(String kind, List<Operation> before, List<Operation> now, String when, String why) {
+        Map<String, FieldType> answers = new HashMap<>();
+        now.forEach(operation -> answers.put(operation.type().name(), operation.answer()));
+        for (Operation old : before) {
+            String what = "the " + kind + " " + old.type().name();
+            FieldType answer = answers.get(old.type().name());
+            if (answer == null) {
+                report(what, what + " existed" + when + " and must stay, as " + why + "; its rule may revert");
+            } else if (!reads(answer, old.answer())) {
+                report(
+                        what,
+                        what + " answered " + notation(old.answer()) + when + " and now answers " + notation(answer)
+                                + "; an answer keeps its type, so add a " + kind + " with another name");
+            }
+        }
+    }
+
+    private void compareTable(int index, ContractSchema.Table old, String when) {
+        if (index < next.tables().size()) {
+            ContractSchema.Table now = next.tables().get(index);
+            if (now.name().equals(old.name())
+                    && now.listed() == old.listed()
+                    && reads(now.key(), old.key())
+                    && reads(now.value(), old.value())) {
+                return;
+            }
+        }
+        report(
+                "table " + old.name(),
+                "table " + old.name() + " must stay number " + (index + 1) + ", with the same key and value as" + when
+                        + " (" + notation(old.key()) + " to " + notation(old.value()) + "), and "
+                        + (old.listed() ? "listed" : "not listed") + "; make new tables after all others");
+    }
+
+    private void comparePersonal(PersonalRecord old, Optional<PersonalRecord> now, String when) {
+        String name = old.type().name();
+        boolean isSame = now.filter(record -> record.retentionClass().equals(old.retentionClass())
+                        && record.blobs().equals(old.blobs()))
+                .isPresent();
+        if (types.containsKey(name) && !isSame) {
+            report(
+                    "type " + name,
+                    name + " was a personal record of the class " + SafeText.quote(old.retentionClass()) + when
+                            + " and must stay one, with the same class and blobs; give the new one another name");
+        }
+    }
+
+    private void report(String subject, String problem) {
+        if (problems.size() < MAX_PROBLEMS) {
+            problems.putIfAbsent(subject, problem);
+        }
+    }
+
+    /** Compares two definitions of one name. The records and enums in their fields are compared under their own names. */
+    static boolean isSameOrGrown(FieldType before, FieldType now) {
+        if (before instanceof FieldType.Choice old && now instanceof FieldType.Choice grown) {
+            int kept = Math.min(old.values().size(), grown.values().size());
+            return grown.values().subList(0, kept).equals(old.values());
+        }
+        if (!(before instanceof RecordType old && now instanceof RecordType present)
+                || old.fields().size() != present.fields().size()) {
+            return false;
+        }
+        for (int i = 0; i < old.fields().size(); i++) {
+            RecordType.Field was = old.fields().get(i);
+            RecordType.Field is = present.fields().get(i);
+            if (!is.name().equals(was.name())
+                    || is.published() != was.published()
+                    || !is.unit().equals(was.unit())
+                    || !reads(is.type(), was.type())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether a type reads all values of an earlier one, given that the records and enums that it names do. */
+    private static boolean reads(FieldType now, FieldType before) {
+        if (before instanceof FieldType.Maybe old && now instanceof FieldType.Maybe maybe) {
+            return reads(maybe.of(), old.of());
+        } else if (before instanceof FieldType.Sequence old && now instanceof FieldType.Sequence list) {
+            return list.maxItems() == old.maxItems() && reads(list.of(), old.of());
+        } else if (before instanceof FieldType.Variant old && now instanceof FieldType.Variant variant) {
+            return Set.copyOf(NamedTypes.names(variant.options())).containsAll(NamedTypes.names(old.options()));
+        } else if (before instanceof FieldType.Choice old && now instanceof FieldType.Choice choice) {
+            return choice.name().equals(old.name());
+        } else if (before instanceof RecordType old && now instanceof RecordType record) {
+            return record.name().equals(old.name());
+        }
+        return before.equals(now);
     }
 }

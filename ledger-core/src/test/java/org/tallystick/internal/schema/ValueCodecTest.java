@@ -99,7 +99,7 @@ class ValueCodecTest {
                 + " \"reasons\": [], \"tables\": [], \"types\": {" + types + "}, \"labels\": {}}";
         assertThatExceptionOfType(MalformedException.class)
                 .isThrownBy(() -> ContractSchema.parse(schema))
-                .withMessageContaining("used more than 10000 times");
+                .withMessageContaining("more than 100000 parts");
     }
 
     @Test
@@ -114,6 +114,7 @@ class ValueCodecTest {
                     List.of(random.record(2)),
                     List.of(random.record(2)),
                     List.of(new ContractSchema.Table("t", FieldType.Basic.LONG, random.record(2), true)),
+                    List.of(new ContractSchema.PersonalRecord(random.record(2), "files", List.of())),
                     new TreeMap<>());
             assertThat(ContractSchema.parse(schema.toJson())).isEqualTo(schema);
         }

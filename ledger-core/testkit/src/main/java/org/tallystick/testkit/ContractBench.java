@@ -145,7 +145,7 @@ public final class ContractBench {
         Optional<RecordContract> after = next.asRecords();
         if (before.isPresent() && after.isPresent()) {
             SchemaEvolution.requireReadable(
-                    before.get().codec().schema(), after.get().codec().schema());
+                    List.of(before.get().codec().schema()), after.get().codec().schema());
         }
         contracts.replaceAll(old -> old.id().equals(next.id()) ? next : old);
         registry = null;

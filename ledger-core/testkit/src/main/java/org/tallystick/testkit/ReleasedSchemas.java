@@ -1,9 +1,11 @@
 package org.tallystick.testkit;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,19 +17,24 @@ import org.tallystick.schema.ContractSchema;
 /**
  * Keeps the schema of each version of a contract as a file beside the tests, such as {@code guestbook-1.json}, and compares.
  * Labels may change at any time. For everything else a change needs a new version, in which records that exist stay as they
- * are, but for values that an enum gets at its end.
+ * are, but for values that an enum gets at its end and records that a sealed interface gets.
  */
 public final class ReleasedSchemas {
     private ReleasedSchemas() {}
 
     /**
-     * Compares a contract with the files of its version and of the one before. Writes a file that is missing.
+     * Compares a contract with the file of its version and with those of all earlier ones, by the rule that the ledger applies to a release. Writes the file of its version if that is missing and the rule holds.
      *
      * @param directory such as {@code src/test/resources/schemas}
      * @throws AssertionError with the lines that differ, or when a file was written, which is to be committed
      */
     public static void check(RecordContract contract, Path directory) throws IOException, MalformedException {
         ContractSchema schema = contract.codec().schema().withoutLabels();
+        try {
+            SchemaEvolution.requireReadable(earlier(directory, schema), schema);
+        } catch (IllegalArgumentException e) {
+            throw new AssertionError(e.getMessage(), e);
+        }
         Path file = file(directory, schema, schema.version());
         if (!Files.exists(file)) {
             Files.createDirectories(directory);
@@ -41,14 +48,25 @@ public final class ReleasedSchemas {
                     + " has changed; make a new version, or delete " + file + " if it was never released:\n"
                     + difference(released, schema.toJson()));
         }
-        Path before = file(directory, schema, schema.version() - 1);
-        if (Files.exists(before)) {
-            try {
-                SchemaEvolution.requireReadable(ContractSchema.parse(Files.readString(before)), schema);
-            } catch (IllegalArgumentException e) {
-                throw new AssertionError(e.getMessage(), e);
+    }
+
+    /** The kept schemas of the contract's earlier versions, oldest first. */
+    private static List<ContractSchema> earlier(Path directory, ContractSchema schema)
+            throws IOException, MalformedException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        List<ContractSchema> earlier = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, schema.contract() + "-[0-9]*.json")) {
+            for (Path file : files) {
+                ContractSchema kept = ContractSchema.parse(Files.readString(file));
+                if (kept.contract().equals(schema.contract()) && kept.version() < schema.version()) {
+                    earlier.add(kept);
+                }
             }
         }
+        earlier.sort(Comparator.comparingInt(ContractSchema::version));
+        return earlier;
     }
 
     private static Path file(Path directory, ContractSchema schema, int version) {

@@ -94,7 +94,15 @@ final class RoundTrip {
     private void check(DataSource source, FieldType key, FieldType value) throws Exception {
         ContractSchema.Table definition = new ContractSchema.Table("rows", key, value, false);
         ContractSchema schema = new ContractSchema(
-                contract, 1, List.of(), List.of(), List.of(), List.of(), List.of(definition), new TreeMap<>());
+                contract,
+                1,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(definition),
+                List.of(),
+                new TreeMap<>());
         try (Connection connection = source.getConnection();
                 SqlSession session = new SqlSession(connection, "random_", 120_000)) {
             sql = session;

@@ -43,6 +43,8 @@ import { isDate, snapshot } from './objects.js';
  * @property {string[]} events
  * @property {string[]} reasons
  * @property {{name: string, key: ValueType, value: ValueType, listed: boolean}[]} tables
+ * @property {{name: string, retentionClass: string, blobs: string[]}[]} [personal] the records that attachments hold; a
+ *   field of the type `Attachment<Name>` refers to one, and its fields that are blobs have the type `nothing`
  * @property {Record<string, Field[] | string[]>} types the fields of each record, and the names of each enum
  * @property {Record<string, Record<string, string>>} labels texts for people, by language and by path
  */

@@ -1,0 +1,208 @@
+package org.tallystick.internal.schema;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.ContractSchema.Operation;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+
+/**
+ * Tells voters what a release changes in a contract's schema. Nothing is left out or cut short, so a change cannot hide
+ * behind many others. Labels count too: a label is what a person reads before signing.
+ */
+public final class SchemaDifference {
+    private final ContractSchema before;
+    private final ContractSchema next;
+    private final String language;
+    private final List<String> sentences = new ArrayList<>();
+
+    /** The new records whose fields a sentence has given. */
+    private final Set<String> introduced = new HashSet<>();
+
+    private SchemaDifference(ContractSchema before, ContractSchema next, String language) {
+        this.before = before;
+        this.next = next;
+        this.language = language;
+    }
+
+    /**
+     * The difference in sentences, at least one. Each is one line that is safe to print. Whether the change is allowed is
+     * for {@link SchemaEvolution} to say.
+     *
+     * @param language {@code nl} for Dutch; any other gives English
+     */
+    public static List<String> inWords(ContractSchema before, ContractSchema next, String language) {
+        List<String> sentences = new SchemaDifference(before, next, language).describe();
+        return sentences.isEmpty() ? List.of(DifferencePhrase.NOTHING.in(language)) : sentences;
+    }
+
+    /** The same for the first version of a contract: all that it has. */
+    public static List<String> inWords(ContractSchema first, String language) {
+        ContractSchema none = new ContractSchema(
+                first.contract(), 0, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), new TreeMap<>());
+        SchemaDifference difference = new SchemaDifference(none, first, language);
+        difference.say(DifferencePhrase.NEW_CONTRACT, first.contract());
+        return difference.describe();
+    }
+
+    private List<String> describe() {
+        operations(ContractSchema::calls, DifferencePhrase.NEW_CALL, DifferencePhrase.DROPPED_CALL);
+        operations(ContractSchema::queries, DifferencePhrase.NEW_QUERY, DifferencePhrase.DROPPED_QUERY);
+        records(ContractSchema::events, DifferencePhrase.NEW_EVENT, DifferencePhrase.DROPPED_EVENT);
+        records(ContractSchema::reasons, DifferencePhrase.NEW_REASON, DifferencePhrase.DROPPED_REASON);
+        tables();
+        personal();
+        types();
+        labels();
+        return List.copyOf(sentences);
+    }
+
+    private void operations(
+            Function<ContractSchema, List<Operation>> part, DifferencePhrase added, DifferencePhrase dropped) {
+        Map<String, Operation> old =
+                byName(part.apply(before), entry -> entry.type().name());
+        for (Operation operation : part.apply(next)) {
+            Operation was = old.remove(operation.type().name());
+            String answer = TypeNotation.of(operation.answer());
+            if (was == null) {
+                String request = introduce(operation.type());
+                boolean answers = operation.answer() != FieldType.Basic.NOTHING;
+                say(added, answers ? DifferencePhrase.WITH_ANSWER.in(language, request, answer) : request);
+            } else if (!TypeNotation.of(was.answer()).equals(answer)) {
+                say(DifferencePhrase.CHANGED_ANSWER, was.type().name(), TypeNotation.of(was.answer()), answer);
+            }
+        }
+        old.keySet().forEach(name -> say(dropped, name));
+    }
+
+    private void records(
+            Function<ContractSchema, List<RecordType>> part, DifferencePhrase added, DifferencePhrase dropped) {
+        Map<String, RecordType> old = byName(part.apply(before), RecordType::name);
+        for (RecordType record : part.apply(next)) {
+            if (old.remove(record.name()) == null) {
+                say(added, introduce(record));
+            }
+        }
+        old.keySet().forEach(name -> say(dropped, name));
+    }
+
+    private String introduce(RecordType record) {
+        introduced.add(record.name());
+        return TypeNotation.definition(record);
+    }
+
+    private void tables() {
+        Map<String, ContractSchema.Table> old = byName(before.tables(), ContractSchema.Table::name);
+        for (ContractSchema.Table table : next.tables()) {
+            ContractSchema.Table was = old.remove(table.name());
+            if (was == null) {
+                say(DifferencePhrase.NEW_TABLE, inWords(table));
+            } else if (!inWords(was).equals(inWords(table))) {
+                say(DifferencePhrase.CHANGED_TABLE, inWords(was), inWords(table));
+            }
+        }
+        old.keySet().forEach(name -> say(DifferencePhrase.DROPPED_TABLE, name));
+    }
+
+    private String inWords(ContractSchema.Table table) {
+        String value = TypeNotation.of(table.value());
+        if (table.key() == FieldType.Basic.NOTHING) {
+            return table.name() + " (" + value + ")";
+        }
+        String words = DifferencePhrase.KEY_TO_VALUE.in(language, table.name(), TypeNotation.of(table.key()), value);
+        return table.listed() ? words : DifferencePhrase.UNLISTED.in(language, words);
+    }
+
+    private void personal() {
+        Map<String, PersonalRecord> old =
+                byName(before.personal(), entry -> entry.type().name());
+        for (PersonalRecord record : next.personal()) {
+            PersonalRecord was = old.remove(record.type().name());
+            if (was == null) {
+                introduced.add(record.type().name());
+                say(DifferencePhrase.NEW_PERSONAL, inWords(record));
+            } else if (!inWords(was).equals(inWords(record))) {
+                say(DifferencePhrase.CHANGED_PERSONAL, inWords(was), inWords(record));
+            }
+        }
+        old.keySet().forEach(name -> say(DifferencePhrase.DROPPED_PERSONAL, name));
+    }
+
+    private String inWords(PersonalRecord record) {
+        return DifferencePhrase.IN_CLASS.in(
+                language, TypeNotation.definition(record), SafeText.quote(record.retentionClass()));
+    }
+
+    private void types() {
+        Map<String, FieldType> old = new NamedTypes(before).byName();
+        new NamedTypes(next).byName().forEach((name, type) -> {
+            FieldType was = old.get(name);
+            if (was != null) {
+                changedType(was, type);
+            } else if (!introduced.contains(name)) {
+                boolean isEnum = type instanceof FieldType.Choice;
+                say(isEnum ? DifferencePhrase.NEW_ENUM : DifferencePhrase.NEW_RECORD, TypeNotation.definition(type));
+            }
+        });
+    }
+
+    private void changedType(FieldType was, FieldType type) {
+        if (TypeNotation.definition(was).equals(TypeNotation.definition(type))) {
+            return;
+        }
+        if (was instanceof FieldType.Choice old
+                && type instanceof FieldType.Choice grown
+                && SchemaEvolution.isSameOrGrown(old, grown)) {
+            List<String> added =
+                    grown.values().subList(old.values().size(), grown.values().size());
+            say(DifferencePhrase.GROWN_ENUM, grown.name(), String.join(", ", added));
+        } else {
+            say(DifferencePhrase.CHANGED_TYPE, TypeNotation.definition(was), TypeNotation.definition(type));
+        }
+    }
+
+    /** The labels of every language: the reader's own is not the only one that signers see. */
+    private void labels() {
+        Set<String> present = new NamedTypes(next).byName().keySet();
+        Set<String> languages = new TreeSet<>(before.labels().keySet());
+        languages.addAll(next.labels().keySet());
+        for (String of : languages) {
+            SortedMap<String, String> old = new TreeMap<>(before.labels().getOrDefault(of, new TreeMap<>()));
+            next.labels().getOrDefault(of, new TreeMap<>()).forEach((path, text) -> {
+                String was = old.remove(path);
+                if (was == null) {
+                    say(DifferencePhrase.NEW_LABEL, path, SafeText.quote(text), of);
+                } else if (!was.equals(text)) {
+                    say(DifferencePhrase.CHANGED_LABEL, path, SafeText.quote(was), SafeText.quote(text), of);
+                }
+            });
+            old.forEach((path, text) -> {
+                int dot = path.indexOf('.');
+                if (present.contains(dot < 0 ? path : path.substring(0, dot))) {
+                    say(DifferencePhrase.DROPPED_LABEL, path, SafeText.quote(text), of);
+                }
+            });
+        }
+    }
+
+    private static <T> Map<String, T> byName(List<T> entries, Function<T, String> name) {
+        Map<String, T> byName = new LinkedHashMap<>();
+        entries.forEach(entry -> byName.put(name.apply(entry), entry));
+        return byName;
+    }
+
+    private void say(DifferencePhrase phrase, Object... parts) {
+        sentences.add(SafeText.line(phrase.in(language, parts)));
+    }
+}

@@ -1,0 +1,118 @@
+package org.tallystick.internal.schema;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.ContractSchema.Operation;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+
+/** What a schema must be in itself. One that is derived from Java records mostly is; one written by hand may not be. */
+final class SchemaForm {
+    private static final int MAX_TABLES = 255;
+    private static final int MAX_LABEL = 500;
+    private static final int MAX_QUOTED = 200;
+    private static final Pattern LANGUAGE = Pattern.compile("[a-z]{2}");
+    private static final Pattern LABEL_PATH = Pattern.compile("\\w{1,64}(\\.\\w{1,64})?");
+
+    private final List<String> problems = new ArrayList<>();
+
+    private SchemaForm() {}
+
+    static List<String> problems(ContractSchema schema) {
+        SchemaForm form = new SchemaForm();
+        NamedTypes types = new NamedTypes(schema);
+        types.ambiguous().forEach(name -> form.problems.add("the name " + name + " stands for two types"));
+        types.byName().values().forEach(form::checkDefinition);
+        form.checkOperations("the calls", schema.calls());
+        form.checkOperations("the queries", schema.queries());
+        form.requireDistinct("the events", NamedTypes.names(schema.events()));
+        form.requireDistinct("the reasons", NamedTypes.names(schema.reasons()));
+        form.requireDistinct(
+                "the personal records",
+                NamedTypes.names(
+                        schema.personal().stream().map(PersonalRecord::type).toList()));
+        form.checkTables(schema.tables());
+        schema.labels().forEach(form::checkLabels);
+        return form.problems;
+    }
+
+    /** Clients read a contract's whole history as one schema, so that must keep to the bounds of one. */
+    static List<String> problemsOfSize(ContractSchema withHistory) {
+        try {
+            ContractSchema.parse(withHistory.toJson());
+            return List.of();
+        } catch (MalformedException e) {
+            return List.of("the schema is too large, with all that earlier versions had: "
+                    + SafeText.line(e.getMessage(), MAX_QUOTED));
+        }
+    }
+
+    private void checkOperations(String what, List<Operation> operations) {
+        requireDistinct(
+                what, NamedTypes.names(operations.stream().map(Operation::type).toList()));
+        operations.forEach(
+                operation -> checkUse("the answer to " + operation.type().name(), operation.answer()));
+    }
+
+    private void checkTables(List<ContractSchema.Table> tables) {
+        if (tables.size() > MAX_TABLES) {
+            problems.add("a contract has at most " + MAX_TABLES + " tables, not " + tables.size());
+        }
+        requireDistinct(
+                "the tables", tables.stream().map(ContractSchema.Table::name).toList());
+        for (ContractSchema.Table table : tables) {
+            checkUse("the key of " + table.name(), table.key());
+            checkUse("the value of " + table.name(), table.value());
+        }
+    }
+
+    private void checkDefinition(FieldType type) {
+        if (type instanceof FieldType.Choice choice) {
+            requireDistinct("the values of " + choice.name(), choice.values());
+        } else if (type instanceof RecordType record) {
+            record.fields().forEach(field -> checkUse(record.name() + "." + field.name(), field.type()));
+        }
+    }
+
+    private void checkUse(String where, FieldType type) {
+        if (type instanceof FieldType.Maybe maybe) {
+            checkUse(where, maybe.of());
+        } else if (type instanceof FieldType.Sequence list) {
+            checkUse(where, list.of());
+        } else if (type instanceof FieldType.Variant variant) {
+            requireDistinct("the records of " + where, NamedTypes.names(variant.options()));
+            if (variant.options().isEmpty()) {
+                problems.add(where + " is a choice between no records");
+            }
+        }
+    }
+
+    private void checkLabels(String language, SortedMap<String, String> texts) {
+        for (Map.Entry<String, String> label : texts.entrySet()) {
+            if (!LANGUAGE.matcher(language).matches()
+                    || !LABEL_PATH.matcher(label.getKey()).matches()
+                    || label.getValue().length() > MAX_LABEL) {
+                problems.add("the label of " + SafeText.quote(SafeText.line(label.getKey(), MAX_QUOTED))
+                        + " needs the name of a record, field or value, a language of two letters, and at most "
+                        + MAX_LABEL + " characters");
+            }
+        }
+    }
+
+    private void requireDistinct(String what, List<String> names) {
+        Set<String> seen = new HashSet<>();
+        names.stream()
+                .filter(name -> !seen.add(name))
+                .findFirst()
+                .ifPresent(name -> problems.add(what + " have the name " + name + " twice"));
+    }
+}

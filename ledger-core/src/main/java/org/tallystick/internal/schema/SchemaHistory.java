@@ -1,0 +1,110 @@
+package org.tallystick.internal.schema;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.ContractSchema.Operation;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+
+/**
+ * Joins the schemas of a contract's versions into one that reads what any of them wrote. This relies on {@link
+ * SchemaEvolution}: the latest type of a name reads all values of its earlier types.
+ */
+public final class SchemaHistory {
+    private final List<ContractSchema> versions;
+    private final Map<String, FieldType> latest = new HashMap<>();
+    private final Map<String, RecordType> renewed = new HashMap<>();
+
+    private SchemaHistory(List<ContractSchema> versions) {
+        this.versions = versions;
+        versions.forEach(version -> latest.putAll(new NamedTypes(version).byName()));
+    }
+
+    /** See {@link ContractSchema#withHistory}. */
+    public static ContractSchema union(List<ContractSchema> earlier, ContractSchema last) {
+        List<ContractSchema> versions = new ArrayList<>(earlier);
+        versions.add(last);
+        SchemaHistory history = new SchemaHistory(versions);
+        return new ContractSchema(
+                last.contract(),
+                last.version(),
+                history.operations(ContractSchema::calls),
+                history.operations(ContractSchema::queries),
+                history.records(ContractSchema::events),
+                history.records(ContractSchema::reasons),
+                last.tables(), // no table is ever dropped
+                history.personal(),
+                history.labels());
+    }
+
+    private List<Operation> operations(Function<ContractSchema, List<Operation>> part) {
+        return latestOf(part, Operation::type).stream()
+                .map(operation -> new Operation(renew(operation.type()), renew(operation.answer())))
+                .toList();
+    }
+
+    private List<RecordType> records(Function<ContractSchema, List<RecordType>> part) {
+        return latestOf(part, type -> type).stream().map(this::renew).toList();
+    }
+
+    private List<PersonalRecord> personal() {
+        return latestOf(ContractSchema::personal, PersonalRecord::type).stream()
+                .map(record -> new PersonalRecord(renew(record.type()), record.retentionClass(), record.blobs()))
+                .toList();
+    }
+
+    /** The entries of all versions in the order of their names; of several with one name the latest. */
+    private <T> List<T> latestOf(Function<ContractSchema, List<T>> part, Function<T, RecordType> typeOf) {
+        SortedMap<String, T> byName = new TreeMap<>();
+        for (ContractSchema version : versions) {
+            part.apply(version).forEach(entry -> byName.put(typeOf.apply(entry).name(), entry));
+        }
+        return List.copyOf(byName.values());
+    }
+
+    private SortedMap<String, SortedMap<String, String>> labels() {
+        SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
+        for (ContractSchema version : versions) {
+            version.labels()
+                    .forEach((language, texts) -> labels.computeIfAbsent(language, unused -> new TreeMap<>())
+                            .putAll(texts));
+        }
+        return labels;
+    }
+
+    /** A type with the latest meaning of each name in it: a dropped event may hold an enum that has grown since. */
+    private FieldType renew(FieldType type) {
+        if (type instanceof FieldType.Maybe maybe) {
+            return new FieldType.Maybe(renew(maybe.of()));
+        } else if (type instanceof FieldType.Sequence list) {
+            return new FieldType.Sequence(renew(list.of()), list.maxItems());
+        } else if (type instanceof FieldType.Variant variant) {
+            return new FieldType.Variant(
+                    variant.options().stream().map(this::renew).toList());
+        } else if (type instanceof FieldType.Choice choice) {
+            return latest.get(choice.name()) instanceof FieldType.Choice grown ? grown : choice;
+        }
+        return type instanceof RecordType record ? renew(record) : type;
+    }
+
+    private RecordType renew(RecordType type) {
+        RecordType record = latest.get(type.name()) instanceof RecordType last ? last : type;
+        RecordType known = renewed.putIfAbsent(type.name(), record); // first, so that no history makes this endless
+        if (known != null) {
+            return known;
+        }
+        List<RecordType.Field> fields = record.fields().stream()
+                .map(field -> new RecordType.Field(field.name(), renew(field.type()), field.published(), field.unit()))
+                .toList();
+        RecordType made = new RecordType(record.name(), fields);
+        renewed.put(made.name(), made);
+        return made;
+    }
+}

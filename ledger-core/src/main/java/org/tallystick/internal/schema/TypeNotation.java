@@ -1,0 +1,56 @@
+package org.tallystick.internal.schema;
+
+import java.util.stream.Collectors;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+
+/** Writes types in one line, for people of any language: {@code Write(text: text(200), fee: amount ["EUR/100"])}. */
+final class TypeNotation {
+    private static final int MAX_UNIT = 40;
+
+    private TypeNotation() {}
+
+    /** A type as a field has it; records and enums by name. */
+    static String of(FieldType type) {
+        if (type instanceof FieldType.Text text) {
+            return "text(" + text.maxBytes() + ")";
+        } else if (type instanceof FieldType.Data data) {
+            return "bytes(" + data.maxBytes() + ")";
+        } else if (type instanceof FieldType.Maybe maybe) {
+            return "optional<" + of(maybe.of()) + ">";
+        } else if (type instanceof FieldType.Sequence list) {
+            return "list<" + of(list.of()) + ">(" + list.maxItems() + ")";
+        } else if (type instanceof FieldType.Variant variant) {
+            return String.join(" | ", NamedTypes.names(variant.options()));
+        } else if (type instanceof FieldType.Choice choice) {
+            return choice.name();
+        }
+        return type instanceof RecordType record ? record.name() : type.toString();
+    }
+
+    /** A record with its fields, or an enum with its values. */
+    static String definition(FieldType type) {
+        if (type instanceof FieldType.Choice choice) {
+            return choice.name() + " {" + String.join(", ", choice.values()) + "}";
+        }
+        RecordType record = (RecordType) type;
+        return record.fields().stream()
+                .map(TypeNotation::field)
+                .collect(Collectors.joining(", ", record.name() + "(", ")"));
+    }
+
+    static String definition(PersonalRecord personal) {
+        return personal.type().fields().stream()
+                .map(field -> personal.isBlob(field.name()) ? field.name() + ": blob" : field(field))
+                .collect(Collectors.joining(", ", personal.type().name() + "(", ")"));
+    }
+
+    private static String field(RecordType.Field field) {
+        String unit = field.unit()
+                .map(name -> " [" + SafeText.quote(SafeText.line(name, MAX_UNIT)) + "]")
+                .orElse("");
+        return field.name() + ": " + of(field.type()) + unit + (field.published() ? " @Published" : "");
+    }
+}
