@@ -37,6 +37,11 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
+    exports org.tallystick.internal.code to
+            org.tallystick.gateway,
+            org.tallystick.node,
+            org.tallystick.spring,
+            org.tallystick.testkit;
     exports org.tallystick.internal.codec to
             org.tallystick.gateway,
             org.tallystick.node,

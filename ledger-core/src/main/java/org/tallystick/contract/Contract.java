@@ -26,6 +26,14 @@ public interface Contract<C> {
     /** The version of its behaviour. A change of behaviour needs a new one, or nodes diverge. */
     int version();
 
+    /**
+     * The record that its constructor was given; empty if that takes nothing. The settings are part of a version, and every
+     * node constructs the contract with them. So a contract has no other constructors than these two.
+     */
+    default Optional<Record> settings() {
+        return Optional.empty();
+    }
+
     /** The contract as a genesis lists it. */
     default ContractRef ref() {
         return asRecords().map(Contract::ref).orElseGet(() -> new ContractRef(id(), version()));

@@ -16,6 +16,9 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -173,6 +176,47 @@ public final class ContractCodec {
     @SuppressWarnings("unchecked")
     private ValueCodec<Object> codec(FieldType type, String what) {
         return (ValueCodec<Object>) ValueCodec.of(type, classes, what);
+    }
+
+    /** Encodes the settings of a contract, which a node reads before it has the contract. Immutable. */
+    public static final class SettingsCodec {
+        private final RecordType type;
+        private final ValueCodec<Object> codec;
+
+        /**
+         * Derives the encoding of a record.
+         *
+         * @throws IllegalArgumentException when a field has a type that contracts do not have
+         */
+        @SuppressWarnings("unchecked")
+        public SettingsCodec(Class<? extends Record> settings) {
+            RecordClasses classes = new RecordClasses();
+            this.type = classes.record(settings, false);
+            this.codec = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
+        }
+
+        /** The names of the record's fields, in order. */
+        public List<String> fieldNames() {
+            return type.fields().stream().map(RecordType.Field::name).toList();
+        }
+
+        /** The bytes of settings; throws {@link IllegalArgumentException} when a value does not fit. */
+        public Bytes encode(Record settings) {
+            return codec.encode(settings);
+        }
+
+        /** Reads {@link #encode}. */
+        public Record decode(Bytes encoded) throws MalformedException {
+            return (Record) codec.decode(encoded);
+        }
+
+        /** The bytes of settings that are given as a JSON object with a member for each field. */
+        @SuppressWarnings("unchecked")
+        public Bytes fromJson(String json) throws MalformedException {
+            Object value =
+                    JsonValueReader.read(type, JsonText.parse(Bytes.utf8(json).toArray()));
+            return ((ValueCodec<Object>) ValueCodec.of(type, Binding.GENERIC, type.name())).encode(value);
+        }
     }
 
     /** The id of the contract whose records this encodes. */

@@ -25,6 +25,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
 
     private final ContractId id;
     private final int version;
+    private final Optional<Record> settings;
     private final RecordClasses classes = new RecordClasses();
     private final Map<Class<?>, Rule<Object, Object>> rules = new HashMap<>();
     private final Map<Class<?>, Answer<Object, Object>> answers = new HashMap<>();
@@ -59,6 +60,21 @@ public abstract class RecordContract implements Contract<Call<?>> {
      * @param version from 1; see {@link Contract#version}
      */
     protected RecordContract(String id, int version) {
+        this(id, version, Optional.empty());
+    }
+
+    /**
+     * Names a contract that is configured.
+     *
+     * @param settings the one parameter of the contract's constructor, unchanged; see {@link Contract#settings}. Its fields
+     *     are those that a call can have, at most {@link org.tallystick.model.ContractCode#MAX_SETTINGS} bytes in all.
+     */
+    protected RecordContract(String id, int version, Record settings) {
+        this(id, version, Optional.of(settings));
+    }
+
+    private RecordContract(String id, int version, Optional<Record> settings) {
+        this.settings = settings;
         this.id = new ContractId(id);
         this.version = version;
         ContractCodec.declared(getClass())
@@ -191,6 +207,11 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @Override
     public final ContractRef ref() {
         return codec().ref();
+    }
+
+    @Override
+    public final Optional<Record> settings() {
+        return settings;
     }
 
     @Override

@@ -77,7 +77,7 @@ public record TownNode(
 
     /** The version of the contract that gives shops a month for their paper lists. It counts once the governors release it. */
     public static Entitlement secondVersion() {
-        return new Entitlement(2, 31);
+        return new Entitlement(new Entitlement.Settings(2, 31));
     }
 
     /** The role that this organisation gives to its staff. */

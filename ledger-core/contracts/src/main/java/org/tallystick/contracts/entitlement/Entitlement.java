@@ -29,20 +29,23 @@ public final class Entitlement extends EntitlementRecords {
 
     private final int lateDays;
 
-    /** Version 1, in which a shop has seven days to enter a sale. */
-    public Entitlement() {
-        this(1, DEFAULT_LATE_DAYS);
-    }
-
     /**
-     * A version with another time limit for late sales.
+     * What a release of the contract chooses.
      *
      * @param version from 1
      * @param lateDays the days that a shop has to enter a sale that it made offline or on paper
      */
-    public Entitlement(int version, int lateDays) {
-        super("entitlement", version);
-        this.lateDays = lateDays;
+    public record Settings(int version, int lateDays) {}
+
+    /** Version 1, in which a shop has seven days to enter a sale. */
+    public Entitlement() {
+        this(new Settings(1, DEFAULT_LATE_DAYS));
+    }
+
+    /** A version with other settings. */
+    public Entitlement(Settings settings) {
+        super("entitlement", settings.version(), settings);
+        this.lateDays = settings.lateDays();
         // The order of the tables is part of the encoding.
         EntitlementTables tables = new EntitlementTables(
                 table("plans", Scheme.class, Plan.class),

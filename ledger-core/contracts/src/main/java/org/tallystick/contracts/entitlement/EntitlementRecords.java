@@ -21,8 +21,8 @@ import org.tallystick.model.MaxItems;
 
 /** What can be called, asked and announced in {@link Entitlement}, and what its state holds. */
 public abstract class EntitlementRecords extends RecordContract {
-    EntitlementRecords(String id, int version) {
-        super(id, version);
+    EntitlementRecords(String id, int version, Record settings) {
+        super(id, version, settings);
     }
 
     /** The name of a scheme for one period. */

@@ -23,8 +23,9 @@ public final class SimContracts {
     /** The highest version of {@link SimCounter}. */
     public static final int LAST_VERSION = 3;
 
-    private static final List<SimCounter> COUNTERS =
-            IntStream.rangeClosed(1, LAST_VERSION).mapToObj(SimCounter::new).toList();
+    private static final List<SimCounter> COUNTERS = IntStream.rangeClosed(1, LAST_VERSION)
+            .mapToObj(version -> new SimCounter(new SimCounter.Settings(version)))
+            .toList();
     private static final List<RecordContract> FIRST = Stream.concat(
                     BuiltInContracts.with(new GovernanceContract()).stream(), Stream.of(counter(1)))
             .toList();

@@ -9,10 +9,14 @@ public final class SimCounter extends RecordContract {
     /** Adds the version's number to a sum, and answers with the version. */
     public record Count() implements Call<Integer> {}
 
+    /** Which version it is. */
+    record Settings(int version) {}
+
     private final StateValue<Long> sum = value("sum", Long.class);
 
-    SimCounter(int version) {
-        super("counter", version);
+    SimCounter(Settings settings) {
+        super("counter", settings.version(), settings);
+        int version = settings.version();
         call(Count.class, (count, context) -> {
             sum.set(context, sum.get(context).orElse(0L) + version);
             return version;

@@ -1,0 +1,145 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+
+/**
+ * Collects the class files that a contract needs: its class, what is declared in that and in its superclasses, and all that
+ * these use. The result depends on the class files alone, not on where they lie.
+ *
+ * <p>A class that only encloses a needed one, as another contract encloses its query, is replaced by an empty stub. The JVM
+ * needs it to tell the simple name of a nested class, and to let nestmates use each other's private members.
+ */
+final class ClassClosure {
+    private final String mainClass;
+    private final ClassSource source;
+    private final SortedMap<String, Bytes> classFiles = new TreeMap<>();
+    private final SortedMap<String, ClassReferences> references = new TreeMap<>();
+    private long bytes;
+
+    private ClassClosure(String mainClass, ClassSource source) {
+        this.mainClass = mainClass;
+        this.source = source;
+    }
+
+    /** The class files by binary name, or throws {@link InvalidCodeException}. */
+    static SortedMap<String, Bytes> of(String mainClass, ClassSource source) {
+        if (ClassNames.isProvided(mainClass)) {
+            throw new InvalidCodeException(
+                    mainClass, "its package belongs to the JDK or to Tallystick; move it to a package of your own");
+        }
+        ClassClosure closure = new ClassClosure(mainClass, source);
+        closure.addUsedClasses();
+        closure.addStubs();
+        return closure.classFiles;
+    }
+
+    private void addUsedClasses() {
+        Set<String> contractTypes = new HashSet<>();
+        addContractType(mainClass, mainClass, contractTypes);
+        Deque<String> unread = new ArrayDeque<>(classFiles.keySet());
+        while (!unread.isEmpty()) {
+            String user = unread.remove();
+            for (String name : references.get(user).used()) {
+                if (add(name, user)) {
+                    unread.add(name);
+                }
+            }
+        }
+    }
+
+    /** Events and reasons are found by reflection, so what a contract's class declares is needed even if no code uses it. */
+    private void addContractType(String name, String user, Set<String> seen) {
+        if (ClassNames.isProvided(name) || !seen.add(name)) {
+            return;
+        }
+        add(name, user);
+        ClassReferences type = references.get(name);
+        type.members().forEach(member -> add(member, name));
+        type.parents().forEach(parent -> addContractType(parent, name, seen));
+    }
+
+    private boolean add(String name, String user) {
+        if (ClassNames.isProvided(name) || classFiles.containsKey(name)) {
+            return false;
+        }
+        Bytes classFile = read(name, user);
+        classFiles.put(name, classFile);
+        bytes += classFile.size();
+        if (bytes > ContractCode.MAX_BYTES) {
+            throw tooMuch(ContractCode.MAX_BYTES + " bytes", name, user);
+        }
+        return true;
+    }
+
+    private Bytes read(String name, String user) {
+        if (references.size() == ContractCode.MAX_CLASSES) {
+            throw tooMuch(ContractCode.MAX_CLASSES + " classes", name, user);
+        }
+        Bytes classFile = source.find(name)
+                .orElseThrow(() -> new InvalidCodeException(
+                        mainClass,
+                        "the class file of " + name + (name.equals(user) ? "" : ", which " + user + " needs,")
+                                + " is not found"));
+        references.put(name, ClassReferences.of(name, classFile));
+        return classFile;
+    }
+
+    private InvalidCodeException tooMuch(String limit, String name, String user) {
+        return new InvalidCodeException(
+                mainClass,
+                "with all that it uses it has more than " + limit + "; the last was " + name + ", which " + user
+                        + " needs. A contract cannot use the application's classes or large libraries");
+    }
+
+    private void addStubs() {
+        Deque<String> unread = new ArrayDeque<>(classFiles.keySet());
+        while (!unread.isEmpty()) {
+            String nested = unread.remove();
+            for (String name : references.get(nested).enclosing()) {
+                if (!references.containsKey(name) && !ClassNames.isProvided(name)) {
+                    read(name, nested);
+                    unread.add(name);
+                }
+            }
+        }
+        for (String name : List.copyOf(references.keySet())) {
+            classFiles.computeIfAbsent(name, this::stub);
+        }
+    }
+
+    /** Names only classes of the closure, so an edit of the rest of the enclosing class makes no new version. */
+    private Bytes stub(String name) {
+        String self = ClassNames.internal(name);
+        ClassWriter out = new ClassWriter(0);
+        out.visit(
+                Opcodes.V17,
+                Opcodes.ACC_PUBLIC | Opcodes.ACC_FINAL | Opcodes.ACC_SUPER,
+                self,
+                null,
+                "java/lang/Object",
+                null);
+        references.get(name).nestHost().ifPresent(out::visitNestHost);
+        references.forEach((other, nested) -> {
+            if (nested.nestHost().filter(self::equals).isPresent()) {
+                out.visitNestMember(ClassNames.internal(other));
+            }
+            if (other.equals(name) || nested.enclosing().contains(name)) {
+                nested.nesting()
+                        .ifPresent(entry ->
+                                out.visitInnerClass(entry.name(), entry.outer(), entry.simpleName(), entry.access()));
+            }
+        });
+        out.visitEnd();
+        return Bytes.wrap(out.toByteArray());
+    }
+}

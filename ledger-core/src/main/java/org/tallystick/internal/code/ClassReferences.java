@@ -1,0 +1,317 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.objectweb.asm.AnnotationVisitor;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.RecordComponentVisitor;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.TypePath;
+import org.objectweb.asm.signature.SignatureReader;
+import org.objectweb.asm.signature.SignatureVisitor;
+import org.tallystick.model.Bytes;
+
+/**
+ * The classes that one class file names, by their binary names. Of annotations only the core's count: a node reads no
+ * others, and the JVM skips those whose class is missing. So {@code @Component} does not put Spring on a ledger.
+ */
+final class ClassReferences extends ClassVisitor {
+    private final SortedSet<String> used = new TreeSet<>();
+    private final SortedSet<String> members = new TreeSet<>();
+    private final SortedSet<String> enclosing = new TreeSet<>();
+    private final List<String> parents = new ArrayList<>();
+    private String self;
+    private int access;
+    private Nesting nesting;
+    private String nestHost;
+
+    /**
+     * The entry of a nested class in the attribute InnerClasses, with internal names.
+     *
+     * @param outer null for a local or anonymous class
+     * @param simpleName null for an anonymous class
+     */
+    record Nesting(String name, String outer, String simpleName, int access) {}
+
+    private ClassReferences() {
+        super(Opcodes.ASM9);
+    }
+
+    /** Reads a class file, or throws {@link InvalidCodeException}. */
+    static ClassReferences of(String name, Bytes classFile) {
+        ClassReferences references = new ClassReferences();
+        try {
+            new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG);
+        } catch (RuntimeException | StackOverflowError e) { // ASM does not check what it reads
+            throw new InvalidCodeException(name, "its class file is malformed; compile it with --release 17");
+        }
+        if (!ClassNames.internal(name).equals(references.self)) {
+            throw new InvalidCodeException(name, "its class file holds the class " + references.self);
+        }
+        return references;
+    }
+
+    /** What its code, its declarations and their generic signatures need. */
+    SortedSet<String> used() {
+        return used;
+    }
+
+    /** The classes that are declared in it. */
+    SortedSet<String> members() {
+        return members;
+    }
+
+    /** The class in which it is declared, and the host of its nest. */
+    SortedSet<String> enclosing() {
+        return enclosing;
+    }
+
+    /** Its superclass and interfaces. */
+    List<String> parents() {
+        return parents;
+    }
+
+    boolean isConcrete() {
+        return (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_INTERFACE)) == 0;
+    }
+
+    /** Empty for a top-level class. */
+    Optional<Nesting> nesting() {
+        return Optional.ofNullable(nesting);
+    }
+
+    /** The internal name of the host of its nest; empty if it is the host. */
+    Optional<String> nestHost() {
+        return Optional.ofNullable(nestHost);
+    }
+
+    @Override
+    public void visit(int version, int flags, String name, String signature, String superName, String[] interfaces) {
+        self = name;
+        access = flags;
+        if (superName != null) {
+            parents.add(ClassNames.binary(superName));
+        }
+        for (String parent : interfaces) {
+            parents.add(ClassNames.binary(parent));
+        }
+        used.addAll(parents);
+        useSignature(signature);
+    }
+
+    @Override
+    public void visitNestHost(String host) {
+        nestHost = host;
+        enclosing.add(ClassNames.binary(host));
+    }
+
+    @Override
+    public void visitOuterClass(String owner, String method, String descriptor) {
+        enclosing.add(ClassNames.binary(owner));
+    }
+
+    @Override
+    public void visitInnerClass(String name, String outer, String simpleName, int flags) {
+        if (name.equals(self)) {
+            nesting = new Nesting(name, outer, simpleName, flags);
+            if (outer != null) {
+                enclosing.add(ClassNames.binary(outer));
+            }
+        } else if (self.equals(outer)) {
+            members.add(ClassNames.binary(name));
+        }
+    }
+
+    @Override
+    public void visitPermittedSubclass(String subclass) {
+        useClass(subclass);
+    }
+
+    @Override
+    public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+        return annotation(descriptor);
+    }
+
+    @Override
+    public RecordComponentVisitor visitRecordComponent(String name, String descriptor, String signature) {
+        use(Type.getType(descriptor));
+        useSignature(signature);
+        return new RecordComponentVisitor(api) {
+            @Override
+            public AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
+                return annotation(annotation);
+            }
+
+            @Override
+            public AnnotationVisitor visitTypeAnnotation(int target, TypePath path, String annotation, boolean seen) {
+                return annotation(annotation);
+            }
+        };
+    }
+
+    @Override
+    public FieldVisitor visitField(int flags, String name, String descriptor, String signature, Object value) {
+        use(Type.getType(descriptor));
+        useSignature(signature);
+        return null;
+    }
+
+    @Override
+    public MethodVisitor visitMethod(int flags, String name, String descriptor, String signature, String[] thrown) {
+        use(Type.getType(descriptor));
+        useSignature(signature);
+        if (thrown != null) {
+            List.of(thrown).forEach(this::useClass);
+        }
+        return new Instructions();
+    }
+
+    private AnnotationVisitor annotation(String descriptor) {
+        return ClassNames.isOfCore(Type.getType(descriptor).getClassName()) ? new AnnotationValues() : null;
+    }
+
+    private void useClass(String internalName) {
+        use(Type.getObjectType(internalName));
+    }
+
+    private void use(Type type) {
+        switch (type.getSort()) {
+            case Type.OBJECT -> used.add(type.getClassName());
+            case Type.ARRAY -> use(type.getElementType());
+            case Type.METHOD -> {
+                List.of(type.getArgumentTypes()).forEach(this::use);
+                use(type.getReturnType());
+            }
+            default -> {}
+        }
+    }
+
+    private void useConstant(Object constant) {
+        if (constant instanceof Type type) {
+            use(type);
+        } else if (constant instanceof Handle handle) {
+            useClass(handle.getOwner());
+            use(Type.getType(handle.getDesc()));
+        }
+    }
+
+    private void useSignature(String signature) {
+        if (signature != null) {
+            new SignatureReader(signature).accept(new GenericType());
+        }
+    }
+
+    private final class GenericType extends SignatureVisitor {
+        private String current;
+
+        GenericType() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public void visitClassType(String name) {
+            current = name;
+            useClass(name);
+        }
+
+        @Override
+        public void visitInnerClassType(String name) {
+            visitClassType(current + "$" + name);
+        }
+
+        @Override
+        public SignatureVisitor visitTypeArgument(char wildcard) {
+            return new GenericType();
+        }
+    }
+
+    private final class AnnotationValues extends AnnotationVisitor {
+        AnnotationValues() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public void visit(String name, Object value) {
+            useConstant(value);
+        }
+
+        @Override
+        public AnnotationVisitor visitAnnotation(String name, String descriptor) {
+            return this;
+        }
+
+        @Override
+        public AnnotationVisitor visitArray(String name) {
+            return this;
+        }
+    }
+
+    private final class Instructions extends MethodVisitor {
+        Instructions() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public void visitTypeInsn(int opcode, String type) {
+            useClass(type);
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            useClass(owner);
+            use(Type.getType(descriptor));
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            useClass(owner);
+            use(Type.getType(descriptor));
+        }
+
+        @Override
+        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+            use(Type.getType(descriptor));
+            List.of(arguments).forEach(ClassReferences.this::useConstant);
+        }
+
+        @Override
+        public void visitLdcInsn(Object constant) {
+            useConstant(constant);
+        }
+
+        @Override
+        public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
+            use(Type.getType(descriptor));
+        }
+
+        @Override
+        public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
+            if (type != null) {
+                useClass(type);
+            }
+        }
+
+        @Override
+        public void visitFrame(int kind, int localCount, Object[] locals, int stackCount, Object[] stack) {
+            useTypes(locals, localCount);
+            useTypes(stack, stackCount);
+        }
+
+        private void useTypes(Object[] types, int count) {
+            for (int i = 0; i < count; i++) {
+                if (types[i] instanceof String name) {
+                    useClass(name);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tallystick.contract.Contract;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractId;
+
+/**
+ * Makes the code that stands on a ledger from a contract's classes. The class files stay as the compiler wrote them, so the
+ * same classes and settings give the same hash from a class path and from a jar. What it returns has been loaded once, as a
+ * node would load it. Safe for use by several threads.
+ */
+public final class CodePackager {
+    private static final int MAX_CACHED_SETTINGS = 16;
+    private static final ContractId UNKNOWN = new ContractId("contract");
+
+    /** By encoded settings. An entry holds bytes only, and ends with the contract's class. */
+    private static final ClassValue<Map<Bytes, ContractCode>> PACKAGED = new ClassValue<>() {
+        @Override
+        protected Map<Bytes, ContractCode> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
+    private CodePackager() {}
+
+    /**
+     * Packages a contract from the class files that its class loader offers. Cheap from the second time on.
+     *
+     * @throws InvalidCodeException when no node would run it
+     */
+    public static ContractCode of(Contract<?> contract) {
+        Optional<ContractCode> loadedFrom = LoadedCode.codeOf(contract);
+        if (loadedFrom.isPresent()) {
+            return loadedFrom.get();
+        }
+        Map<Bytes, ContractCode> packaged = PACKAGED.get(contract.getClass());
+        Bytes settings = LoadedCode.encodedSettings(contract);
+        ContractCode code = packaged.get(settings);
+        if (code == null || !code.id().equals(contract.id()) || code.version() != contract.version()) {
+            code = pack(contract);
+            if (packaged.size() >= MAX_CACHED_SETTINGS) {
+                packaged.clear();
+            }
+            packaged.put(settings, code);
+        }
+        return code;
+    }
+
+    private static ContractCode pack(Contract<?> contract) {
+        Class<?> type = contract.getClass();
+        ContractCode draft = draft(type.getName(), ClassSource.of(type.getClassLoader()));
+        ContractConstructors constructors =
+                ContractConstructors.of(type, draft.classes().get(type.getName()));
+        if (constructors.withSettings().isPresent() && contract.settings().isEmpty()) {
+            throw LoadedCode.settingsNotKept(type.getName());
+        }
+        ContractCode code = LoadedCode.describe(contract, draft);
+        LoadedCode.load(code);
+        return code;
+    }
+
+    /**
+     * Packages every contract in a jar, in the order of their class names. Runs their constructors, after the check.
+     *
+     * @param settings JSON objects by the binary or simple name of a contract's class; a contract that is not named is made by
+     *     its constructor without parameters
+     * @throws InvalidCodeException when the jar has no contract, or one that no node would run
+     */
+    public static List<ContractCode> ofJar(Bytes jar, Map<String, String> settings) {
+        ContractJar classes = ContractJar.read(jar);
+        Set<String> unused = new TreeSet<>(settings.keySet());
+        List<ContractCode> codes = new ArrayList<>();
+        for (String mainClass : classes.contracts()) {
+            Optional<String> key = unused.stream()
+                    .filter(name -> ContractJar.isNamed(mainClass, name))
+                    .findFirst();
+            key.ifPresent(unused::remove);
+            codes.add(ofJar(classes, mainClass, key.map(settings::get)));
+        }
+        if (!unused.isEmpty()) {
+            throw new InvalidCodeException(
+                    "the jar", "there are settings for " + unused + ", but its contracts are " + classes.contracts());
+        }
+        return List.copyOf(codes);
+    }
+
+    /**
+     * Packages one contract of a jar.
+     *
+     * @param name the binary or simple name of its class
+     * @param settings a JSON object with the fields of its settings; if empty, its constructor without parameters chooses them
+     * @throws InvalidCodeException when the jar lacks it, or no node would run it
+     */
+    public static ContractCode ofJar(ContractJar jar, String name, Optional<String> settings) {
+        ContractCode code = LoadedCode.complete(draft(jar.contract(name), jar::find), settings);
+        LoadedCode.load(code);
+        return code;
+    }
+
+    private static ContractCode draft(String mainClass, ClassSource source) {
+        SortedMap<String, Bytes> classes = ClassClosure.of(mainClass, source);
+        try {
+            return new ContractCode(UNKNOWN, 1, Bytes.EMPTY, mainClass, Bytes.EMPTY, classes);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidCodeException(mainClass, e.getMessage());
+        }
+    }
+}

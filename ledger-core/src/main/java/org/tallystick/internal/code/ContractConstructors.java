@@ -1,0 +1,89 @@
+package org.tallystick.internal.code;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.model.Bytes;
+
+/**
+ * The constructors of a contract: one without parameters, one that takes its settings, or both. With any other, two
+ * instances could behave differently though their classes and settings are equal.
+ */
+record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor<?>> withSettings) {
+    /** Finds them, or throws {@link InvalidCodeException} if the class has others. */
+    static ContractConstructors of(Class<?> type, Bytes classFile) {
+        if (!Contract.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
+            throw new InvalidCodeException(type.getName(), "it is abstract, or no contract; extend RecordContract");
+        }
+        Constructor<?> plain = null;
+        Constructor<?> withSettings = null;
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            Class<?>[] parameters = constructor.getParameterTypes();
+            if (parameters.length == 0) {
+                plain = constructor;
+            } else if (parameters.length == 1 && parameters[0].isRecord() && withSettings == null) {
+                withSettings = constructor;
+            } else {
+                throw new InvalidCodeException(
+                        type.getName(),
+                        "a contract is a top-level or static class whose constructor takes nothing or one record."
+                                + " Put what it is configured with in a record Settings, and pass that on:"
+                                + " super(id, version, settings)");
+            }
+        }
+        if (plain != null && withSettings != null && !onlyDelegates(classFile)) {
+            throw new InvalidCodeException(
+                    type.getName(),
+                    "its constructor without parameters must do nothing but call the other: this(new Settings(…))");
+        }
+        return new ContractConstructors(Optional.ofNullable(plain), Optional.ofNullable(withSettings));
+    }
+
+    /** The encoding of the settings; empty if the contract takes none. */
+    Optional<ContractCodec.SettingsCodec> settingsCodec() {
+        return withSettings.map(constructor ->
+                new ContractCodec.SettingsCodec(constructor.getParameterTypes()[0].asSubclass(Record.class)));
+    }
+
+    /** Whether the last thing that the constructor without parameters calls is another constructor of its class. */
+    private static boolean onlyDelegates(Bytes classFile) {
+        ClassReader reader = new ClassReader(classFile.toArray());
+        LastCall last = new LastCall(reader.getClassName());
+        reader.accept(
+                new ClassVisitor(Opcodes.ASM9) {
+                    @Override
+                    public MethodVisitor visitMethod(
+                            int access, String name, String descriptor, String signature, String[] thrown) {
+                        return name.equals("<init>") && descriptor.equals("()V") ? last : null;
+                    }
+                },
+                ClassReader.SKIP_DEBUG);
+        return last.isOwnConstructor;
+    }
+
+    private static final class LastCall extends MethodVisitor {
+        private final String self;
+        private boolean isOwnConstructor;
+
+        LastCall(String self) {
+            super(Opcodes.ASM9);
+            this.self = self;
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            isOwnConstructor = owner.equals(self) && name.equals("<init>");
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            isOwnConstructor = false;
+        }
+    }
+}

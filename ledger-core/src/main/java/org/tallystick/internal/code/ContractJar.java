@@ -1,0 +1,238 @@
+package org.tallystick.internal.code;
+
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.objectweb.asm.ClassReader;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+
+/**
+ * The class files of a jar, also of an application that Spring Boot has packaged. Reading it runs nothing, and is bounded by
+ * what is really inflated, whatever the jar says of its sizes. For one thread.
+ */
+public final class ContractJar {
+    /** The most bytes that one pass over a jar inflates. */
+    static final long MAX_INFLATED_BYTES = 512L << 20;
+
+    /** The most bytes of class files that are kept. */
+    static final long MAX_CLASS_BYTES = 64L << 20;
+
+    /** The most entries in one pass. */
+    static final int MAX_ENTRIES = 200_000;
+
+    private static final int MAX_ENTRY_NAME = 1_000;
+    private static final Pattern CLASS_ENTRY =
+            Pattern.compile("(?:BOOT-INF/classes/)?(META-INF/versions/\\d+/)?([^.]+)\\.class");
+    private static final Pattern LIBRARY_ENTRY = Pattern.compile("BOOT-INF/lib/[^/]+\\.jar");
+
+    private final Bytes jar;
+    private final SortedMap<String, Bytes> classes = new TreeMap<>();
+    private final Map<String, Bytes> libraryClasses = new HashMap<>();
+    private final Set<String> searchedPackages = new HashSet<>();
+    private final Set<String> versioned = new HashSet<>();
+    private final Set<String> oversized = new HashSet<>();
+    private long classBytes;
+    private List<String> contracts;
+
+    private ContractJar(Bytes jar) {
+        this.jar = jar;
+    }
+
+    /**
+     * Reads a jar.
+     *
+     * @throws InvalidCodeException when it is no jar, exceeds a bound, has a class twice, or has no contract
+     */
+    public static ContractJar read(Bytes jar) {
+        ContractJar read = new ContractJar(jar);
+        read.new Pass(Optional.empty()).run();
+        if (read.classes.isEmpty() && read.oversized.isEmpty()) {
+            throw invalid("it is no jar, or has no classes");
+        }
+        read.contracts = read.classes.keySet().stream().filter(read::isContract).toList();
+        if (read.contracts.isEmpty()) {
+            throw invalid("none of its classes extends RecordContract or implements Contract");
+        }
+        return read;
+    }
+
+    /** The binary names of the contracts' classes, in order; at least one. Those of nested libraries do not count. */
+    public List<String> contracts() {
+        return contracts;
+    }
+
+    /** The binary name of the one contract with a binary or simple name. */
+    String contract(String name) {
+        List<String> named = contracts.contains(name)
+                ? List.of(name)
+                : contracts.stream().filter(type -> isNamed(type, name)).toList();
+        if (named.size() != 1) {
+            throw invalid(name + " must name exactly one of its contracts " + contracts);
+        }
+        return named.get(0);
+    }
+
+    static boolean isNamed(String binaryName, String name) {
+        return binaryName.equals(name) || binaryName.endsWith("." + name) || binaryName.endsWith("$" + name);
+    }
+
+    /** Looks in the jar, then in its nested libraries, then among the contracts that Tallystick offers for reuse. */
+    Optional<Bytes> find(String name) {
+        if (!classes.containsKey(name) && searchedPackages.add(packageOf(name))) {
+            new Pass(Optional.of(packageOf(name))).run();
+        }
+        if (oversized.contains(name)) {
+            throw ClassSource.tooLarge(name);
+        } else if (versioned.contains(name)) {
+            throw new InvalidCodeException(
+                    name, "the jar has it under META-INF/versions; a contract has the same classes on every JDK");
+        }
+        Bytes found = classes.getOrDefault(name, libraryClasses.get(name));
+        return found == null && name.startsWith("org.tallystick.")
+                ? ClassSource.of(ContractJar.class.getClassLoader()).find(name)
+                : Optional.ofNullable(found);
+    }
+
+    private static String packageOf(String name) {
+        return name.substring(0, name.lastIndexOf('.') + 1);
+    }
+
+    private boolean isContract(String name) {
+        Set<String> seen = new HashSet<>();
+        Deque<String> unread = new ArrayDeque<>(List.of(name));
+        while (!unread.isEmpty() && seen.size() < ContractCode.MAX_CLASSES) {
+            String type = unread.remove();
+            if (type.equals(Contract.class.getName()) || type.equals(RecordContract.class.getName())) {
+                return ClassReferences.of(name, classes.get(name)).isConcrete();
+            } else if (seen.add(type) && classes.containsKey(type)) {
+                unread.addAll(parents(classes.get(type)));
+            }
+        }
+        return false;
+    }
+
+    private static List<String> parents(Bytes classFile) {
+        try {
+            byte[] bytes = classFile.toArray();
+            bytes[6] = 0; // ASM refuses versions that it does not know, but reads this much of all
+            bytes[7] = 61;
+            ClassReader reader = new ClassReader(bytes);
+            return Stream.concat(Stream.ofNullable(reader.getSuperName()), Stream.of(reader.getInterfaces()))
+                    .map(ClassNames::binary)
+                    .toList();
+        } catch (RuntimeException malformed) {
+            return List.of(); // it is reported if a contract needs it
+        }
+    }
+
+    private static InvalidCodeException invalid(String problem) {
+        return new InvalidCodeException("the jar", problem);
+    }
+
+    /** One pass over the jar: for its own classes, or for those of one package in its nested libraries. */
+    private final class Pass {
+        private final Optional<String> libraryPackage;
+        private long inflated;
+        private int entries;
+
+        Pass(Optional<String> libraryPackage) {
+            this.libraryPackage = libraryPackage;
+        }
+
+        void run() {
+            try (ZipInputStream zip = new Counted(new ByteArrayInputStream(jar.toArray()))) {
+                for (ZipEntry entry = next(zip); entry != null; entry = next(zip)) {
+                    if (libraryPackage.isEmpty()) {
+                        keep(entry, zip, classes);
+                    } else if (LIBRARY_ENTRY.matcher(entry.getName()).matches()) {
+                        readLibrary(zip);
+                    }
+                }
+            } catch (InvalidCodeException e) {
+                throw e;
+            } catch (IOException | IllegalArgumentException e) {
+                throw invalid("it is damaged: " + e.getMessage());
+            }
+        }
+
+        private void readLibrary(InputStream outer) throws IOException {
+            InputStream staysOpen = new FilterInputStream(outer) {
+                @Override
+                public void close() {}
+            };
+            try (ZipInputStream zip = new Counted(staysOpen)) {
+                for (ZipEntry entry = next(zip); entry != null; entry = next(zip)) {
+                    keep(entry, zip, libraryClasses);
+                }
+            }
+        }
+
+        private ZipEntry next(ZipInputStream zip) throws IOException {
+            if (++entries > MAX_ENTRIES) {
+                throw invalid("it has more than " + MAX_ENTRIES + " entries");
+            }
+            return zip.getNextEntry();
+        }
+
+        private void keep(ZipEntry entry, InputStream content, Map<String, Bytes> kept) throws IOException {
+            Matcher path = CLASS_ENTRY.matcher(entry.getName());
+            if (entry.getName().length() > MAX_ENTRY_NAME || !path.matches()) {
+                return;
+            }
+            String name = ClassNames.binary(path.group(2));
+            if (ClassNames.isProvided(name)
+                    || name.endsWith("-info")
+                    || !libraryPackage.map(packageOf(name)::equals).orElse(true)) {
+                return;
+            }
+            byte[] classFile = path.group(1) == null ? content.readNBytes(ContractCode.MAX_BYTES + 1) : new byte[0];
+            classBytes += classFile.length + name.length();
+            if (classBytes > MAX_CLASS_BYTES) {
+                throw invalid("its classes have more than " + MAX_CLASS_BYTES
+                        + " bytes; give the contracts a jar of their own");
+            } else if (path.group(1) != null) {
+                versioned.add(name);
+            } else if (classFile.length > ContractCode.MAX_BYTES) {
+                oversized.add(name);
+            } else if (kept.put(name, Bytes.wrap(classFile)) != null) {
+                throw invalid("it has the class " + name + " twice");
+            }
+        }
+
+        /** Counts all that is inflated, also while an entry is skipped. */
+        private final class Counted extends ZipInputStream {
+            Counted(InputStream in) {
+                super(in);
+            }
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int count = super.read(into, offset, length);
+                inflated += Math.max(count, 0);
+                if (inflated > MAX_INFLATED_BYTES) {
+                    throw invalid("it inflates to more than " + MAX_INFLATED_BYTES + " bytes");
+                }
+                return count;
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package org.tallystick.internal.code;
+
+import java.util.List;
+import org.tallystick.model.SafeText;
+
+/** Says why classes cannot be packaged or loaded as a contract. Holds text only, so it keeps no class loader alive. */
+public final class InvalidCodeException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+    private static final int MAX_PROBLEM_LENGTH = 1_000;
+
+    private final String[] problems;
+
+    InvalidCodeException(String subject, String problem) {
+        this(subject, List.of(problem));
+    }
+
+    InvalidCodeException(String subject, List<String> problems) {
+        this(
+                subject,
+                problems.stream()
+                        .map(problem -> SafeText.line(problem, MAX_PROBLEM_LENGTH))
+                        .toArray(String[]::new));
+    }
+
+    private InvalidCodeException(String subject, String[] problems) {
+        super(subject + " cannot run on a ledger:" + (problems.length == 1 ? " " : "\n- ")
+                + String.join("\n- ", problems));
+        this.problems = problems;
+    }
+
+    /** Each problem as one line that is safe to print; at least one. */
+    public List<String> problems() {
+        return List.of(problems);
+    }
+}

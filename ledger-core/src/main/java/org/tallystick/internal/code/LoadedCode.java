@@ -1,0 +1,174 @@
+package org.tallystick.internal.code;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.code.check.CodeCheck;
+import org.tallystick.internal.code.check.FrozenCheck;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.schema.ContractSchema;
+
+/** Turns the code of a version into a contract that runs in a class loader of its own. Safe for use by several threads. */
+public final class LoadedCode {
+    private LoadedCode() {}
+
+    /**
+     * Checks the classes, runs their static initialisers and the constructor, and compares the contract with what the code
+     * declares. Each call makes a new class loader, which is freed when the contract is no longer reachable.
+     *
+     * @return a {@link RecordContract} if the main class is one
+     * @throws InvalidCodeException with all problems of the first step that finds any
+     */
+    public static Contract<?> load(ContractCode code) {
+        return open(code, (constructors, classes) -> {
+            Contract<?> contract = construct(constructors, code.settings(), classes);
+            requireAsDeclared(code, describe(contract, code));
+            return contract;
+        });
+    }
+
+    /** The code from which a contract was loaded; empty for one whose classes are the host's. */
+    public static Optional<ContractCode> codeOf(Contract<?> contract) {
+        Class<?> type = contract instanceof LoadedRawContract<?> raw ? raw.type() : contract.getClass();
+        return type.getClassLoader() instanceof CodeLoader loader ? Optional.of(loader.code()) : Optional.empty();
+    }
+
+    /**
+     * Learns id, version, schema and settings by constructing the contract.
+     *
+     * @param draft of which only the classes count
+     * @param settings as JSON; if empty, the constructor without parameters chooses them
+     */
+    static ContractCode complete(ContractCode draft, Optional<String> settings) {
+        return open(draft, (constructors, classes) -> {
+            if (settings.isPresent()) {
+                Bytes encoded = constructors
+                        .settingsCodec()
+                        .orElseThrow(() -> new IllegalArgumentException("it takes no settings"))
+                        .fromJson(settings.get());
+                return describe(construct(constructors, encoded, classes), draft);
+            }
+            Constructor<?> plain = constructors
+                    .plain()
+                    .orElseThrow(() -> new IllegalArgumentException("it needs settings, with the fields "
+                            + constructors.settingsCodec().orElseThrow().fieldNames()));
+            return describe(instantiate(plain, classes), draft);
+        });
+    }
+
+    /** The classes of some code, with the id, version, schema and settings of an instance. */
+    static ContractCode describe(Contract<?> contract, ContractCode code) {
+        Bytes schema = contract instanceof RecordContract records
+                ? Bytes.utf8(records.codec().schema().toJson())
+                : Bytes.EMPTY;
+        return new ContractCode(
+                contract.id(), contract.version(), schema, code.mainClass(), encodedSettings(contract), code.classes());
+    }
+
+    static Bytes encodedSettings(Contract<?> contract) {
+        return contract.settings()
+                .map(settings -> new ContractCodec.SettingsCodec(settings.getClass()).encode(settings))
+                .orElse(Bytes.EMPTY);
+    }
+
+    /** Work with initialised classes, which may run their code. */
+    private interface Work<T> {
+        T run(ContractConstructors constructors, List<Class<?>> classes)
+                throws ReflectiveOperationException, MalformedException;
+    }
+
+    private static <T> T open(ContractCode code, Work<T> work) {
+        requireNone(code.mainClass(), CodeCheck.problems(code));
+        CodeLoader loader = new CodeLoader(code);
+        try {
+            List<Class<?>> classes = loader.initialiseAll();
+            Class<?> main = loader.loadClass(code.mainClass());
+            return work.run(ContractConstructors.of(main, code.classes().get(code.mainClass())), classes);
+        } catch (InvalidCodeException e) {
+            throw e;
+        } catch (ReflectiveOperationException | MalformedException | RuntimeException | LinkageError e) {
+            throw new InvalidCodeException(code.mainClass(), inWords(e));
+        }
+    }
+
+    private static String inWords(Throwable thrown) {
+        if (thrown instanceof InvocationTargetException) {
+            return "its constructor throws " + thrown.getCause();
+        } else if (thrown instanceof ExceptionInInitializerError) {
+            return "a static initialiser throws " + thrown.getCause();
+        } else if (thrown instanceof MalformedException) {
+            return "its settings do not fit: " + thrown.getMessage();
+        } else if (thrown instanceof LinkageError) {
+            return "the JVM refuses a class: " + thrown;
+        }
+        return thrown instanceof IllegalArgumentException ? thrown.getMessage() : thrown.toString();
+    }
+
+    private static Contract<?> construct(ContractConstructors constructors, Bytes settings, List<Class<?>> classes)
+            throws ReflectiveOperationException, MalformedException {
+        Optional<ContractCodec.SettingsCodec> codec = constructors.settingsCodec();
+        if (codec.isEmpty()) {
+            return instantiate(constructors.plain().orElseThrow(), classes);
+        }
+        Record given = codec.get().decode(settings);
+        Contract<?> contract = instantiate(constructors.withSettings().orElseThrow(), classes, given);
+        if (contract.settings()
+                        .filter(kept -> kept.getClass() == given.getClass())
+                        .isEmpty()
+                || !encodedSettings(contract).equals(settings)) {
+            throw settingsNotKept(contract.id().name());
+        }
+        return contract;
+    }
+
+    static InvalidCodeException settingsNotKept(String subject) {
+        return new InvalidCodeException(
+                subject, "its constructor must pass its settings on unchanged: super(id, version, settings)");
+    }
+
+    private static Contract<?> instantiate(Constructor<?> constructor, List<Class<?>> classes, Object... arguments)
+            throws ReflectiveOperationException {
+        constructor.setAccessible(true);
+        Contract<?> contract = (Contract<?>) constructor.newInstance(arguments);
+        if (contract instanceof RecordContract records) {
+            records.codec(); // ends its construction
+        }
+        requireNone(contract.getClass().getName(), FrozenCheck.problems(contract, classes));
+        return contract instanceof RecordContract ? contract : new LoadedRawContract<>(contract);
+    }
+
+    private static void requireAsDeclared(ContractCode declared, ContractCode actual) {
+        if (!declared.id().equals(actual.id()) || declared.version() != actual.version()) {
+            throw new IllegalArgumentException("it is declared as " + declared + ", but is " + actual);
+        } else if (!declared.settings().equals(actual.settings())) {
+            throw new IllegalArgumentException("it has other settings than are declared");
+        } else if (!declared.schema().equals(actual.schema())
+                && !formOf(declared).equals(formOf(actual))) {
+            throw new IllegalArgumentException("its classes have another schema than is declared");
+        }
+    }
+
+    private static Optional<ContractSchema> formOf(ContractCode code) {
+        try {
+            String json = new String(code.schema().toArray(), StandardCharsets.UTF_8);
+            return json.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ContractSchema.parse(json).withoutLabels());
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException("its schema cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static void requireNone(String subject, List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new InvalidCodeException(subject, problems);
+        }
+    }
+}
