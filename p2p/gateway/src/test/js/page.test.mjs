@@ -9,14 +9,14 @@ import { builtInSchema } from './vectors.mjs';
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
-const { byteSize, duration, quantity } = await import('#gateway/js/page/formats.js');
+const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
 const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'));
 
 /** Keys that are put together from a value of the gateway or of the address. */
-const COMPUTED_KEY = /^(about\.|status\.|health\.[A-Z]|problem\.[A-Z]|rows\.(eq|ge|le)$)/;
+const COMPUTED_KEY = /^(about\.|status\.|form\.unit\.|health\.[A-Z]|problem\.[A-Z]|rows\.(eq|ge|le)$)/;
 
 /** @param {string} file */
 function sourceOf(file) {
@@ -96,5 +96,16 @@ test('a table has a column for each simple field of its key and its value, and a
       .map(({ path }) => path)
       .slice(0, 2),
     ['time', 'value.asset'],
+  );
+});
+
+test('durations and decimals are shown with nothing rounded away', () => {
+  assert.equal(lengthOfTime('PT36H0.001S'), '1 day, 12 hours, 1 millisecond');
+  assert.equal(lengthOfTime('-PT1M'), '−1 minute');
+  assert.equal(lengthOfTime('PT0S'), '0 seconds');
+  assert.equal(decimalNumber({ type: 'decimal', unit: 'kg' }, '-0.5'), '-0.5 kg');
+  assert.equal(
+    decimalNumber({ type: 'decimal' }, '12345678901234567890.000000000000000001'),
+    '12,345,678,901,234,567,890.000000000000000001',
   );
 });

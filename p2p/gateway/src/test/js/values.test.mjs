@@ -2,7 +2,16 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { isBuiltInSchema } from '#gateway/js/client/built-in.js';
 import { decode, decodeCall, encode, encodeCall, fromHex, toHex } from '#gateway/tallystick.js';
-import { BUILT_IN_SCHEMA_FILES, KEY_A, KEY_B, TIME, VECTORS, builtInSchema, hashOfBytes } from './vectors.mjs';
+import {
+  BUILT_IN_SCHEMA_FILES,
+  FIELD_VECTORS,
+  KEY_A,
+  KEY_B,
+  TIME,
+  VECTORS,
+  builtInSchema,
+  hashOfBytes,
+} from './vectors.mjs';
 
 const MALFORMED = { reason: 'MALFORMED' };
 const TEXT = { type: 'text', max: 9 };
@@ -160,4 +169,25 @@ test('the client knows each built-in schema, whatever its labels, and no changed
     assert.ok(await isBuiltInSchema(schema.contract, { ...schema, labels: { nl: {} } }), file);
     assert.ok(!(await isBuiltInSchema(schema.contract, { ...schema, calls: [] })), file);
   }
+});
+
+test('dates, months, durations and decimals have the bytes and texts that Java gives them', () => {
+  for (const [kind, name, given, expected] of FIELD_VECTORS) {
+    const type = { type: name };
+    if (kind === 'value') {
+      assert.equal(toHex(encode(SCHEMA, type, given)), expected);
+      assert.equal(decode(SCHEMA, type, fromHex(expected)), given);
+    } else if (kind === 'alias') {
+      assert.equal(roundTrip(type, given), expected);
+    } else if (kind === 'bad-text') {
+      assert.throws(() => encode(SCHEMA, type, given), MALFORMED, given);
+    } else {
+      assert.throws(() => decode(SCHEMA, type, fromHex(given)), MALFORMED, given);
+    }
+  }
+});
+
+test('a Date is no date and a number no decimal, as neither is exact', () => {
+  assert.throws(() => encode(SCHEMA, { type: 'date' }, new Date(0)), /a date such as 2026-01-31/);
+  assert.throws(() => encode(SCHEMA, { type: 'decimal' }, 0.1), /a decimal in a text/);
 });

@@ -18,6 +18,12 @@ function readVectors(file) {
 export const VECTORS = readVectors('v1.txt');
 export const KEY_PROOFS = readVectors('key-proofs.txt');
 
+/** Each has the words of a line of fields.txt, which that file explains. */
+export const FIELD_VECTORS = readFileSync(new URL('formats/fields.txt', RESOURCES), 'utf8')
+  .split('\n')
+  .filter((line) => line && !line.startsWith('#'))
+  .map((line) => line.split(' '));
+
 /** The time T and the keys A and B of the vectors. */
 export const TIME = 1_700_000_000_000;
 export const KEY_A = await Key.fromSeed(new Uint8Array(32).fill(0x11));

@@ -1,6 +1,7 @@
 package org.tallystick.contract;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.AccountId;
@@ -34,6 +35,11 @@ public interface CallContext extends StateReader {
 
     /** The block's time, in whole milliseconds: the only time a contract may use. */
     Instant timestamp();
+
+    /** The date of the block's time in the ledger's time zone. Costs one read. */
+    default LocalDate today() {
+        return dateOf(timestamp());
+    }
 
     /**
      * The hash of an earlier block, so that a call can show that its maker knows the chain.

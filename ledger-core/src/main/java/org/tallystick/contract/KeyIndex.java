@@ -19,10 +19,21 @@ final class KeyIndex {
     /** The number of the table in which the library keeps its own state of a contract. */
     static final int LIBRARY_TABLE = 0;
 
-    private final int table;
+    /** A position of a {@link FieldIndex} has a key, fields of at most the same size, and a length. */
+    private static final int MAX_KEY_BYTES = 2 * CallContext.MAX_KEY;
 
+    /** The state key of the last id; those of the nodes begin with it. */
+    private final Bytes lastIdKey;
+
+    /** The tree of a table's own keys. */
     KeyIndex(int table) {
-        this.table = table;
+        this.lastIdKey = new CanonicalWriter(2).u8(LIBRARY_TABLE).u8(table).toBytes();
+    }
+
+    /** The tree of a {@link FieldIndex}. Its state keys have other lengths than those of the table's own tree. */
+    KeyIndex(int table, int index) {
+        this.lastIdKey =
+                new CanonicalWriter(3).u8(LIBRARY_TABLE).u8(table).u8(index).toBytes();
     }
 
     /**
@@ -187,22 +198,20 @@ final class KeyIndex {
         return key.compareTo(prefix) > 0 && !startsWith(key, prefix);
     }
 
-    private static boolean startsWith(Bytes key, Bytes prefix) {
+    static boolean startsWith(Bytes key, Bytes prefix) {
         return key.size() >= prefix.size() && key.hasAt(0, prefix);
     }
 
     /** The key of a node in the contract's state. */
     private Bytes stateKey(int id) {
-        return new CanonicalWriter(2 + Integer.BYTES)
-                .u8(LIBRARY_TABLE)
-                .u8(table)
+        return new CanonicalWriter(lastIdKey.size() + Integer.BYTES)
+                .raw(lastIdKey)
                 .u32(id)
                 .toBytes();
     }
 
     /** Stores a node under the next id, and returns that. The state keeps the last id, so none is used twice. */
     private int writeNew(CallContext state, Node node) {
-        Bytes lastIdKey = new CanonicalWriter(2).u8(LIBRARY_TABLE).u8(table).toBytes();
         int lastId = state.get(lastIdKey)
                 .map(value -> parse(value, in -> in.u32("number of nodes", Integer.MAX_VALUE)))
                 .orElse(ROOT);
@@ -227,7 +236,7 @@ final class KeyIndex {
 
     private static Node readNode(CanonicalReader in) throws MalformedException {
         int size = in.u8("number of keys");
-        List<Bytes> keys = in.list(size, reader -> reader.bytes16("key", CallContext.MAX_KEY));
+        List<Bytes> keys = in.list(size, reader -> reader.bytes16("key", MAX_KEY_BYTES));
         List<Integer> children =
                 in.list(in.remaining() / Integer.BYTES, reader -> reader.u32("child", Integer.MAX_VALUE));
         return new Node(keys, children);

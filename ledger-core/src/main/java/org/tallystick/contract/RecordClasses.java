@@ -12,7 +12,10 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -30,6 +33,7 @@ import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
@@ -58,6 +62,10 @@ final class RecordClasses implements Binding {
             Map.entry(Boolean.class, Basic.BOOLEAN),
             Map.entry(Amount.class, Basic.AMOUNT),
             Map.entry(Instant.class, Basic.INSTANT),
+            Map.entry(LocalDate.class, Basic.DATE),
+            Map.entry(YearMonth.class, Basic.MONTH),
+            Map.entry(Duration.class, Basic.DURATION),
+            Map.entry(Decimal.class, Basic.DECIMAL),
             Map.entry(Hash.class, Basic.HASH),
             Map.entry(AccountId.class, Basic.ACCOUNT),
             Map.entry(PublicKey.class, Basic.KEY),
@@ -289,9 +297,8 @@ final class RecordClasses implements Binding {
     }
 
     private static IllegalArgumentException unknown(Type type, Use use) {
-        return new IllegalArgumentException(use.path() + " has the type " + type.getTypeName()
-                + "; possible are long, int, boolean, String, Bytes, Amount, Instant, Hash, AccountId, PublicKey,"
-                + " TransactionSignature, enums, records, sealed interfaces of records, Optional and List of these");
+        return new IllegalArgumentException(
+                use.path() + " has the type " + type.getTypeName() + "; " + FieldAdvice.insteadOf(type));
     }
 
     /** The texts of all {@link Label}s that were met, by language and path. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.schema.IndexedField;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -162,6 +163,32 @@ public abstract class RecordContract implements Contract<Call<?>> {
                 (ValueCodec<V>) ValueCodec.of(values, classes, "value of " + name),
                 keyFields,
                 listed);
+    }
+
+    /**
+     * Makes an index that lists the entries of a table in the order of some of their fields, and keeps itself. An entry that
+     * lacks one of them is left out: the field is an absent {@code Optional}, or the entry is another record of a sealed
+     * interface. A later version keeps the indexes of a table in their order, and may add others after them.
+     *
+     * @param table made by {@link #table}; it has at most 8 indexes
+     * @param fields 1 to 8 paths such as {@code value.author} or {@code key.day}, of at most 255 bytes together. To order by
+     *     something computed, store it in a field
+     * @throws IllegalArgumentException when the table has no such fields, with those that it has
+     */
+    @SuppressWarnings("unchecked")
+    protected final <K, V> StateMap.Index<K, V> index(StateMap<K, V> table, String... fields) {
+        requireUnderConstruction();
+        ContractSchema.Table indexed = tables.get(table.number() - 1).withIndex(List.of(fields));
+        tables.set(table.number() - 1, indexed);
+        List<IndexedField> found = new ArrayList<>();
+        List<ValueCodec<Object>> codecs = new ArrayList<>();
+        for (String path : fields) {
+            IndexedField field = IndexedField.of(indexed, path);
+            found.add(field);
+            codecs.add((ValueCodec<Object>) ValueCodec.of(field.type(), classes, indexed.name() + "." + path));
+        }
+        return table.add(
+                new FieldIndex(indexed, table.number(), indexed.indexes().size(), found), codecs);
     }
 
     /** Reverts the call or query with a reason, unless a condition holds. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.ValueCodec;
@@ -25,6 +26,7 @@ public final class StateMap<K, V> {
     private final ValueCodec<V> values;
     private final List<ValueCodec<Object>> keyFields;
     private final Optional<KeyIndex> index;
+    private List<FieldIndex> fieldIndexes = List.of(); // replaced only while the contract is constructed
 
     StateMap(int number, ValueCodec<K> keys, ValueCodec<V> values, List<ValueCodec<Object>> keyFields, boolean listed) {
         this.number = number;
@@ -45,20 +47,30 @@ public final class StateMap<K, V> {
     /** Sets the value of a key. */
     public void put(CallContext context, K key, V value) {
         Bytes at = stateKey(key);
-        boolean isNew = index.isPresent() && context.get(at).isEmpty();
-        context.put(at, values.encode(value)); // first, as it throws when the value does not fit
-        if (isNew) {
+        if (index.isEmpty()) {
+            context.put(at, values.encode(value));
+            return;
+        }
+        Optional<Bytes> before = context.get(at);
+        Bytes after = values.encode(value);
+        context.put(at, after); // first, as it throws when the value does not fit
+        if (before.isEmpty()) {
             index.get().add(context, at);
+        }
+        for (int i = 0; i < fieldIndexes.size(); i++) {
+            fieldIndexes.get(i).update(context, at, before, Optional.of(after));
         }
     }
 
     /** Removes a key, whether or not it is there. */
     public void remove(CallContext context, K key) {
         Bytes at = stateKey(key);
-        if (index.isPresent() && context.get(at).isPresent()) {
-            index.get().remove(context, at);
-        }
+        Optional<Bytes> before = index.isPresent() ? context.get(at) : Optional.empty();
         context.delete(at);
+        if (before.isPresent()) {
+            index.get().remove(context, at);
+            fieldIndexes.forEach(fieldIndex -> fieldIndex.update(context, at, before, Optional.empty()));
+        }
     }
 
     /**
@@ -89,7 +101,34 @@ public final class StateMap<K, V> {
         return values.encode(value);
     }
 
-    private static <T> T decode(ValueCodec<T> codec, Bytes encoded) {
+    /** The table's place among those of its contract, from 1. */
+    int number() {
+        return number;
+    }
+
+    /** Makes every later change of the table update an index. */
+    Index<K, V> add(FieldIndex fieldIndex, List<ValueCodec<Object>> fields) {
+        fieldIndexes =
+                Stream.concat(fieldIndexes.stream(), Stream.of(fieldIndex)).toList();
+        return new Index<>(this, fieldIndex, fields);
+    }
+
+    private Entry<K, V> entry(StateReader state, Bytes key) {
+        return new Entry<>(decode(keys, key.slice(1, key.size() - 1)), decode(values, listedValue(state, key)));
+    }
+
+    /** The value of a key that an index names. */
+    static Bytes listedValue(StateReader state, Bytes key) {
+        return state.get(key).orElseThrow(() -> new IllegalStateException("the index names a lost key"));
+    }
+
+    private static void requireListSize(int size) {
+        if (size < 0 || size > MAX_LIST) {
+            throw new IllegalArgumentException("a list has at most " + MAX_LIST + " entries, not " + size);
+        }
+    }
+
+    static <T> T decode(ValueCodec<T> codec, Bytes encoded) {
         try {
             return codec.decode(encoded);
         } catch (MalformedException e) {
@@ -133,12 +172,10 @@ public final class StateMap<K, V> {
          * @param max at most {@link #MAX_LIST}
          */
         public List<Entry<K, V>> first(int max) {
-            if (max < 0 || max > MAX_LIST) {
-                throw new IllegalArgumentException("a list has at most " + MAX_LIST + " entries, not " + max);
-            }
+            requireListSize(max);
             List<Entry<K, V>> entries = new ArrayList<>();
             for (Bytes key : index().first(state, prefix, after, max)) {
-                entries.add(entry(key));
+                entries.add(entry(state, key));
             }
             return entries;
         }
@@ -147,16 +184,115 @@ public final class StateMap<K, V> {
         public Optional<Entry<K, V>> last() {
             return index().last(state, prefix)
                     .filter(key -> after.isEmpty() || key.compareTo(after.get()) > 0)
-                    .map(this::entry);
+                    .map(key -> entry(state, key));
         }
 
         private KeyIndex index() {
             return index.orElseThrow(() -> new IllegalStateException("a lookup table has no order; use table(…)"));
         }
+    }
 
-        private Entry<K, V> entry(Bytes key) {
-            Bytes value = state.get(key).orElseThrow(() -> new IllegalStateException("the index names a lost key"));
-            return new Entry<>(decode(keys, key.slice(1, key.size() - 1)), decode(values, value));
+    /**
+     * The entries of a table in the order of some of their fields, and then of their keys. Made by
+     * {@link RecordContract#index}; every change of the table updates it. Immutable.
+     *
+     * @param <K> the keys of the table
+     * @param <V> its values
+     */
+    public static final class Index<K, V> {
+        private final StateMap<K, V> table;
+        private final FieldIndex positions;
+        private final List<ValueCodec<Object>> fieldCodecs;
+
+        private Index(StateMap<K, V> table, FieldIndex positions, List<ValueCodec<Object>> fieldCodecs) {
+            this.table = table;
+            this.positions = positions;
+            this.fieldCodecs = fieldCodecs;
+        }
+
+        /** The entries that have all fields of the index, in ascending order. */
+        public Range entries(StateReader state) {
+            return new Range(state, Bytes.EMPTY, Optional.empty());
+        }
+
+        /**
+         * Speeds up an index that a later version has added to a table with entries. Its lists are right from the start,
+         * but read every entry that it does not cover yet. Each change of the table covers four more, and this method more.
+         *
+         * @param max how many entries, from 1 to {@link #MAX_LIST}; each costs about as much as a {@link StateMap#put}
+         * @return whether all entries are covered
+         */
+        public boolean fill(CallContext context, int max) {
+            if (max < 1 || max > MAX_LIST) {
+                throw new IllegalArgumentException("fill takes 1 to " + MAX_LIST + " entries, not " + max);
+            }
+            return positions.fill(context, max);
+        }
+
+        private CanonicalWriter encode(Object[] fields, int min) {
+            if (fields.length < min || fields.length > fieldCodecs.size()) {
+                throw new IllegalArgumentException(
+                        "the index has " + fieldCodecs.size() + " fields, not " + fields.length);
+            }
+            CanonicalWriter out = new CanonicalWriter(80);
+            for (int i = 0; i < fields.length; i++) {
+                fieldCodecs.get(i).write(fields[i], out);
+            }
+            return out;
+        }
+
+        /**
+         * Some of the entries, read when {@link #first} or {@link #last} is called. Fields are given in the order of the
+         * index, with their declared types; that of an {@code Optional} is given as its content.
+         */
+        public final class Range {
+            private final StateReader state;
+            private final Bytes prefix;
+            private final Optional<Bytes> after;
+
+            private Range(StateReader state, Bytes prefix, Optional<Bytes> after) {
+                this.state = state;
+                this.prefix = prefix;
+                this.after = after;
+            }
+
+            /** Those whose first fields have these values. */
+            public Range under(Object... fields) {
+                return new Range(state, encode(fields, 0).toBytes(), after);
+            }
+
+            /** Those whose first fields have these values or later ones. Replaces an earlier {@link #after}. */
+            public Range from(Object... fields) {
+                return new Range(state, prefix, Optional.of(encode(fields, 0).toBytes()));
+            }
+
+            /**
+             * Those after an entry, which itself need not be there any more: to continue a list. Replaces an earlier
+             * {@link #from}.
+             *
+             * @param fields all fields of the index, as the entry had them
+             */
+            public Range after(K key, Object... fields) {
+                Bytes position = FieldIndex.position(encode(fields, fieldCodecs.size()), table.stateKey(key));
+                return new Range(state, prefix, Optional.of(position));
+            }
+
+            /**
+             * The first entries.
+             *
+             * @param max at most {@link #MAX_LIST}
+             */
+            public List<Entry<K, V>> first(int max) {
+                requireListSize(max);
+                return positions.first(state, prefix, after, max).stream()
+                        .map(key -> table.entry(state, key))
+                        .toList();
+            }
+
+            /** The last entry. */
+            public Optional<Entry<K, V>> last() {
+                return positions.last(state, prefix, after).map(key -> table.entry(state, key));
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.contract;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -34,6 +35,22 @@ public interface StateReader {
      */
     default Duration stoppedFor(Instant now) {
         throw new IllegalStateException("stops cannot be read here");
+    }
+
+    /**
+     * The date of an instant in the ledger's time zone, {@link org.tallystick.model.Parameters#timeZone}. Costs one read.
+     * The governors can change the zone, so store a date that must stay.
+     */
+    default LocalDate dateOf(Instant instant) {
+        throw new IllegalStateException("the time zone cannot be read here");
+    }
+
+    /**
+     * The first instant of a date in the ledger's time zone: its midnight, or the instant at which the clocks skip that. A day
+     * ends where the next starts. Costs one read.
+     */
+    default Instant startOf(LocalDate date) {
+        throw new IllegalStateException("the time zone cannot be read here");
     }
 
     /** Whether an account is admitted, for which organisation, and how often it has been removed. Costs up to three reads. */

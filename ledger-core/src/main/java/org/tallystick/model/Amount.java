@@ -1,5 +1,8 @@
 package org.tallystick.model;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
 /**
  * An amount in whole smallest units, such as cents. Never negative; its arithmetic never wraps.
  *
@@ -8,6 +11,8 @@ package org.tallystick.model;
 public record Amount(long units) implements Comparable<Amount> {
     /** Nothing. */
     public static final Amount ZERO = new Amount(0);
+
+    private static final BigDecimal MAX_UNITS = BigDecimal.valueOf(Long.MAX_VALUE);
 
     /** Thrown instead of an amount below 0 or above 2⁶³ − 1. In a contract it reverts the call. */
     public static final class OutOfRangeException extends LedgerException {
@@ -29,7 +34,7 @@ public record Amount(long units) implements Comparable<Amount> {
             return of(first);
         }
 
-        /** The second operand. */
+        /** The second operand; a rate is rounded up to a whole number. */
         public Amount second() {
             return of(second);
         }
@@ -90,6 +95,45 @@ public record Amount(long units) implements Comparable<Amount> {
             throw new OutOfRangeException(units, " × ", times, false);
         }
         return of(units * times);
+    }
+
+    /**
+     * The product with a rate, computed exactly and rounded once to whole units.
+     *
+     * @throws OutOfRangeException when the result is below 0 or above 2⁶³ − 1
+     * @throws ArithmeticException when it needs rounding, and that is {@link RoundingMode#UNNECESSARY}
+     */
+    public Amount times(Decimal rate, RoundingMode rounding) {
+        return scaled(rate.toBigDecimal(), BigDecimal.ONE, rounding);
+    }
+
+    /**
+     * The product with a fraction, such as 17 of 31 days, computed exactly and rounded once to whole units.
+     *
+     * @throws OutOfRangeException when the result is below 0 or above 2⁶³ − 1
+     * @throws ArithmeticException when the denominator is 0; or the result needs rounding, and that is
+     *     {@link RoundingMode#UNNECESSARY}
+     */
+    public Amount times(long numerator, long denominator, RoundingMode rounding) {
+        if (denominator == 0) {
+            throw new ArithmeticException("an amount is divided by 0");
+        }
+        return scaled(BigDecimal.valueOf(numerator), BigDecimal.valueOf(denominator), rounding);
+    }
+
+    private Amount scaled(BigDecimal numerator, BigDecimal denominator, RoundingMode rounding) {
+        BigDecimal result = BigDecimal.valueOf(units).multiply(numerator).divide(denominator, 0, rounding);
+        if (result.signum() < 0) {
+            throw new OutOfRangeException(0, " - ", atMostMax(result.negate()), true);
+        } else if (result.compareTo(MAX_UNITS) > 0) {
+            long factor = atMostMax(numerator.divide(denominator, 0, RoundingMode.CEILING));
+            throw new OutOfRangeException(units, " × ", factor, false);
+        }
+        return of(result.longValueExact());
+    }
+
+    private static long atMostMax(BigDecimal whole) {
+        return whole.min(MAX_UNITS).longValueExact();
     }
 
     /** Whether this is nothing. */

@@ -1,6 +1,7 @@
 package org.tallystick.model;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -170,6 +171,7 @@ public record Genesis(
         private boolean openNetwork;
         private Parameters parameters = Parameters.DEFAULT;
         private Governance governance;
+        private ZoneId timeZone;
 
         private Builder(String network, String engine, Instant timestamp) {
             this.network = network;
@@ -212,6 +214,15 @@ public record Genesis(
             return this;
         }
 
+        /**
+         * The zone by which contracts tell dates, in place of that of the {@link #parameters}, which is UTC by default. See
+         * {@link Parameters.Builder#timeZone(ZoneId)}.
+         */
+        public Builder timeZone(ZoneId value) {
+            timeZone = Objects.requireNonNull(value, "value");
+            return this;
+        }
+
         /** Lists a built-in contract, with its version from 1. */
         public Builder contract(ContractId id, int version) {
             return contract(new ContractRef(id, version));
@@ -248,7 +259,9 @@ public record Genesis(
                     new ValidatorSet(0, validators),
                     openNetwork,
                     nodes.stream().sorted().toList(),
-                    parameters,
+                    timeZone == null
+                            ? parameters
+                            : parameters.toBuilder().timeZone(timeZone).build(),
                     contracts.stream()
                             .distinct()
                             .sorted(Comparator.comparing(ContractRef::id))

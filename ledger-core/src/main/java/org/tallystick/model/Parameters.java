@@ -1,6 +1,9 @@
 package org.tallystick.model;
 
 import java.time.Duration;
+import java.time.ZoneId;
+import org.tallystick.internal.text.PosixTimeZone;
+import org.tallystick.internal.text.PosixTimeZonePrinter;
 
 /**
  * The parameters of a ledger. They are part of its state: identical on all nodes, and changed only by governance, never by
@@ -18,6 +21,8 @@ import java.time.Duration;
  * @param maxViewTimeoutMs cap on that wait when it grows, in ms, from {@code viewTimeoutMs} to 60,000
  * @param heartbeatMs an empty block is due after this many ms without one; 0 means never
  * @param engineSettings settings of the consensus engine, in its own encoding; empty for its defaults
+ * @param timeZone by which contracts tell dates: a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}, so that no
+ *     node needs its host's tables. {@link Builder#timeZone(ZoneId)} derives one
  */
 public record Parameters(
         int protocol,
@@ -30,7 +35,8 @@ public record Parameters(
         int viewTimeoutMs,
         int maxViewTimeoutMs,
         int heartbeatMs,
-        @MaxBytes(1024) Bytes engineSettings) {
+        @MaxBytes(1024) Bytes engineSettings,
+        @MaxBytes(PosixTimeZone.MAX_LENGTH) String timeZone) {
     /**
      * The highest {@link #protocol} that this version of the library knows. In protocol 2 each signature of a transaction after
      * the first costs resource units.
@@ -44,8 +50,19 @@ public record Parameters(
     public static final int MAX_ENGINE_SETTINGS = 1024;
 
     /** Settings that suit a cluster of a few organisations. */
-    public static final Parameters DEFAULT =
-            new Parameters(1, 1 << 20, 2_000, 128 << 10, 3_600_000, 1_000_000, 1_024, 1_000, 10_000, 0, Bytes.EMPTY);
+    public static final Parameters DEFAULT = new Parameters(
+            1,
+            1 << 20,
+            2_000,
+            128 << 10,
+            3_600_000,
+            1_000_000,
+            1_024,
+            1_000,
+            10_000,
+            0,
+            Bytes.EMPTY,
+            PosixTimeZone.UTC);
 
     public Parameters {
         check("protocol", protocol, 1, Integer.MAX_VALUE);
@@ -59,6 +76,7 @@ public record Parameters(
         check("max_view_timeout_ms", maxViewTimeoutMs, viewTimeoutMs, 60_000);
         check("heartbeat_ms", heartbeatMs, 0, 86_400_000);
         check("the number of bytes of engine_settings", engineSettings.size(), 0, MAX_ENGINE_SETTINGS);
+        PosixTimeZone.parse(timeZone);
     }
 
     /** A builder that starts with these values. */
@@ -85,6 +103,7 @@ public record Parameters(
         private int maxViewTimeoutMs;
         private int heartbeatMs;
         private Bytes engineSettings;
+        private String timeZone;
 
         private Builder(Parameters from) {
             protocol = from.protocol;
@@ -98,6 +117,7 @@ public record Parameters(
             maxViewTimeoutMs = from.maxViewTimeoutMs;
             heartbeatMs = from.heartbeatMs;
             engineSettings = from.engineSettings;
+            timeZone = from.timeZone;
         }
 
         /** Version of the ledger's own rules. */
@@ -162,6 +182,22 @@ public record Parameters(
         }
 
         /**
+         * The ledger's time zone, as the yearly rule that this JDK's tables give a zone for the future. The ledger keeps only
+         * that rule, and applies it to all years.
+         *
+         * @throws IllegalArgumentException when the zone's clocks follow no yearly rule
+         */
+        public Builder timeZone(ZoneId zone) {
+            return timeZone(PosixTimeZonePrinter.print(zone));
+        }
+
+        /** The ledger's time zone, as a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}. */
+        public Builder timeZone(String rule) {
+            timeZone = rule;
+            return this;
+        }
+
+        /**
          * Makes the settings.
          *
          * @throws IllegalArgumentException when one is out of bounds, with its name and the bounds
@@ -178,7 +214,8 @@ public record Parameters(
                     viewTimeoutMs,
                     maxViewTimeoutMs,
                     heartbeatMs,
-                    engineSettings);
+                    engineSettings,
+                    timeZone);
         }
     }
 }

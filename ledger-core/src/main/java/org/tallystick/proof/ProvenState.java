@@ -2,6 +2,7 @@ package org.tallystick.proof;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.AccountCodec;
@@ -13,8 +14,11 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -58,6 +62,20 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
         }
         throw new LedgerException(
                 "the answer also needs the contract with " + query.getClass().getName());
+    }
+
+    @Override
+    public LocalDate dateOf(Instant instant) {
+        return timeZone().dateOf(instant);
+    }
+
+    @Override
+    public Instant startOf(LocalDate date) {
+        return timeZone().startOf(date);
+    }
+
+    private PosixTimeZone timeZone() {
+        return PosixTimeZone.parse(GovernanceState.timeZone(new ProvenState(proof, GovernanceContract.ID, others)));
     }
 
     @Override

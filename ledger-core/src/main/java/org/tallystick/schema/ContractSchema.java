@@ -3,11 +3,14 @@ package org.tallystick.schema;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.schema.IndexedField;
 import org.tallystick.internal.schema.SchemaHistory;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
@@ -50,9 +53,20 @@ public record ContractSchema(
      * @param key the type of the keys
      * @param value the type of the values
      * @param listed whether the state has an index of the keys
+     * @param indexes further orders of a listed table, at most 8: each has the paths of its fields, such as
+     *     {@code value.author}
      */
-    public record Table(String name, FieldType key, FieldType value, boolean listed) {
-        /** Checks the name. */
+    public record Table(String name, FieldType key, FieldType value, boolean listed, List<List<String>> indexes) {
+        private static final int MAX_INDEXES = 8;
+        private static final int MAX_INDEX_FIELDS = 8;
+        private static final int MAX_INDEX_BYTES = 255;
+
+        /** A table without indexes. */
+        public Table(String name, FieldType key, FieldType value, boolean listed) {
+            this(name, key, value, listed, List.of());
+        }
+
+        /** Checks the name and the indexes. */
         public Table {
             Objects.requireNonNull(key, "key");
             Objects.requireNonNull(value, "value");
@@ -60,6 +74,43 @@ public record ContractSchema(
                 throw new IllegalArgumentException(
                         "a table's name is a-z, then at most 47 ASCII letters and digits, not " + name);
             }
+            indexes = indexes.stream().map(List::copyOf).toList();
+            if (!indexes.isEmpty() && !listed) {
+                throw new IllegalArgumentException("the lookup " + name + " cannot have an index; use table(…)");
+            } else if (indexes.size() > MAX_INDEXES || Set.copyOf(indexes).size() < indexes.size()) {
+                throw new IllegalArgumentException(
+                        "table " + name + " can have " + MAX_INDEXES + " indexes, none twice");
+            }
+            for (List<String> fields : indexes) {
+                requireIndexable(new Table(name, key, value, listed), fields);
+            }
+        }
+
+        private static void requireIndexable(Table table, List<String> fields) {
+            if (fields.isEmpty()
+                    || fields.size() > MAX_INDEX_FIELDS
+                    || Set.copyOf(fields).size() < fields.size()) {
+                throw new IllegalArgumentException(
+                        "an index of table " + table.name + " needs 1 to " + MAX_INDEX_FIELDS + " fields, none twice");
+            }
+            long size = fields.stream()
+                    .mapToLong(path -> IndexedField.of(table, path).type().maxSize())
+                    .sum();
+            if (size > MAX_INDEX_BYTES) {
+                throw new IllegalArgumentException(
+                        "the index " + fields + " of table " + table.name + " can have " + size + " bytes; at most "
+                                + MAX_INDEX_BYTES + " are possible: give its texts a lower @MaxBytes");
+            }
+        }
+
+        /** The same table with one more index. */
+        public Table withIndex(List<String> fields) {
+            return new Table(
+                    name,
+                    key,
+                    value,
+                    listed,
+                    Stream.concat(indexes.stream(), Stream.of(fields)).toList());
         }
     }
 

@@ -42,7 +42,15 @@ public sealed interface FieldType
         /** A public key. */
         KEY(33),
         /** A public key and its signature. */
-        SIGNATURE(97);
+        SIGNATURE(97),
+        /** A {@link java.time.LocalDate} in the years 1 to 9999. */
+        DATE(4),
+        /** A {@link java.time.YearMonth} in the years 1 to 9999. */
+        MONTH(4),
+        /** A {@link java.time.Duration} in whole milliseconds; it may be negative. */
+        DURATION(8),
+        /** A {@link org.tallystick.model.Decimal}. */
+        DECIMAL(16);
 
         private final int size;
 

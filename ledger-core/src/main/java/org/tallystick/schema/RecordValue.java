@@ -1,10 +1,12 @@
 package org.tallystick.schema;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.tallystick.internal.schema.TimeFields;
 import org.tallystick.model.SafeText;
 
 /**
@@ -41,6 +43,8 @@ public record RecordValue(RecordType type, List<Object> values) {
             return items.stream().map(RecordValue::show).collect(Collectors.joining(", ", "[", "]"));
         } else if (value instanceof Optional<?> maybe) {
             return maybe.map(RecordValue::show).orElse(ABSENT);
+        } else if (value instanceof Duration duration) {
+            return TimeFields.text(duration);
         }
         return SafeText.line(String.valueOf(value));
     }

@@ -55,8 +55,12 @@ final class SchemaJson {
     }
 
     private Object table(Table table) {
-        return object(
+        Map<String, Object> members = object(
                 "name", table.name(), "key", type(table.key()), "value", type(table.value()), "listed", table.listed());
+        if (!table.indexes().isEmpty()) {
+            members.put("indexes", table.indexes());
+        }
+        return members;
     }
 
     private Object personal(PersonalRecord record) {
@@ -166,9 +170,22 @@ final class SchemaJson {
                         member(members, "name").text(),
                         type(member(members, "key"), 0),
                         type(member(members, "value"), 0),
-                        member(members, "listed").truth()));
+                        member(members, "listed").truth(),
+                        members.containsKey("indexes") ? indexes(members.get("indexes")) : List.of()));
             }
             return tables;
+        }
+
+        private static List<List<String>> indexes(JsonNode list) throws MalformedException {
+            List<List<String>> indexes = new ArrayList<>();
+            for (JsonNode index : list.list(MAX_ITEMS)) {
+                List<String> fields = new ArrayList<>();
+                for (JsonNode field : index.list(RecordType.MAX_FIELDS)) {
+                    fields.add(field.text());
+                }
+                indexes.add(fields);
+            }
+            return indexes;
         }
 
         List<PersonalRecord> personal(JsonNode list) throws MalformedException {

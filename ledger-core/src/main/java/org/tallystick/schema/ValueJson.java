@@ -1,6 +1,7 @@
 package org.tallystick.schema;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -9,9 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.internal.schema.TimeFields;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
@@ -64,6 +67,8 @@ public final class ValueJson {
             return time.isBefore(MIN_DATE) || time.isAfter(MAX_DATE)
                     ? Long.toString(time.toEpochMilli())
                     : MILLIS.format(time);
+        } else if (value instanceof Duration duration) {
+            return TimeFields.text(duration);
         } else if (value instanceof Bytes bytes) {
             return bytes.toHex();
         } else if (value instanceof TransactionSignature signed) {
@@ -82,12 +87,15 @@ public final class ValueJson {
             return type instanceof FieldType.Data ? Bytes.fromHex(text) : text;
         }
         try {
-
             return switch (basic) {
                 case LONG -> Long.valueOf(text);
                 case INT -> Integer.valueOf(text);
                 case AMOUNT -> Amount.of(Long.parseLong(text));
                 case INSTANT -> parseInstant(text);
+                case DATE -> TimeFields.parseDate(text);
+                case MONTH -> TimeFields.parseMonth(text);
+                case DURATION -> TimeFields.parseDuration(text);
+                case DECIMAL -> Decimal.parse(text);
                 case HASH -> Hash.fromHex(text);
                 case ACCOUNT -> AccountId.fromHex(text);
                 case KEY -> PublicKey.parse(text);
@@ -95,11 +103,19 @@ public final class ValueJson {
                 case BOOLEAN, NOTHING -> parseBoolean(text);
             };
         } catch (NumberFormatException | DateTimeException e) {
-            String wanted = basic == FieldType.Basic.INSTANT
-                    ? "a time such as 2026-01-31T09:00:00Z"
-                    : "a value of the type " + basic;
-            throw new IllegalArgumentException("expected " + wanted, e);
+            throw new IllegalArgumentException("expected " + wanted(basic), e);
         }
+    }
+
+    private static String wanted(FieldType.Basic type) {
+        return switch (type) {
+            case INSTANT -> "a time such as 2026-01-31T09:00:00Z";
+            case DATE -> "a date such as 2026-01-31";
+            case MONTH -> "a month such as 2026-01";
+            case DURATION -> "a duration such as PT1H30M or P14D";
+            case DECIMAL -> "a decimal such as -12.5, with at most 20 digits before the point and 18 after it";
+            default -> "a value of the type " + type;
+        };
     }
 
     /** A date with its time, which has colons, or else milliseconds since 1970. */

@@ -53,7 +53,9 @@ class ContractCodecTest {
     @Test
     void anImpossibleContractNamesTheField() {
         assertImpossible(Unlimited.class, "Unlimited.text needs a limit: write @MaxBytes(…) before its type");
-        assertImpossible(Floating.class, "Floating.amount has the type double; possible are long, int,");
+        assertImpossible(
+                Floating.class,
+                "Floating.amount has the type double; use Decimal, or Amount for money; possible are long,");
         assertImpossible(Mapping.class, "Mapping.map has the type java.util.Map");
         assertImpossible(Endless.class, "a record cannot contain itself");
         assertImpossible(ManyOfNothing.class, "the items of a list have at least one field");

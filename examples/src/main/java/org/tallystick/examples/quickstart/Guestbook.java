@@ -34,7 +34,7 @@ public final class Guestbook extends RecordContract {
     public record Entry(AccountId author, String text) {}
 
     private final StateMap<Long, Entry> entries = table("entries", Long.class, Entry.class);
-    private final StateMap<AccountId, Long> authors = lookup("authors", AccountId.class, Long.class);
+    private final StateMap.Index<Long, Entry> byAuthor = index(entries, "value.author");
 
     /** The rule for each call and query. */
     public Guestbook() {
@@ -48,14 +48,13 @@ public final class Guestbook extends RecordContract {
     }
 
     private long write(Write write, CallContext context) throws ContractRevert {
-        var earlier = authors.get(context, context.sender());
+        var earlier = byAuthor.entries(context).under(context.sender()).last();
         if (earlier.isPresent()) {
-            throw new ContractRevert(new AlreadyWritten(earlier.get()));
+            throw new ContractRevert(new AlreadyWritten(earlier.get().key()));
         }
         long number =
                 entries.entries(context).last().map(last -> last.key() + 1).orElse(1L);
         entries.put(context, number, new Entry(context.sender(), write.text()));
-        authors.put(context, context.sender(), number);
         context.emit(new Written(number, context.sender()));
         return number;
     }

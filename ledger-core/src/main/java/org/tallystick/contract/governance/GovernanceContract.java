@@ -187,6 +187,8 @@ public final class GovernanceContract extends RecordContract {
     final StateMap<AccountId, OpenProposal> proposals = lookup("proposals", AccountId.class, OpenProposal.class);
     private final StateMap<Candidate, Instant> readyUntil = lookup("readyUntil", Candidate.class, Instant.class);
     final StateValue<LedgerConfig> decided = value("decided", LedgerConfig.class);
+    // That of "decided", apart so that a date costs one small read. Absent means UTC.
+    final StateValue<String> timeZone = value("timeZone", String.class);
     private final Consumer<LedgerConfig> requirement;
 
     /** For a ledger whose engine runs with any validators and parameters. */
@@ -247,7 +249,11 @@ public final class GovernanceContract extends RecordContract {
     private void change(Change change, CallContext context) throws ContractRevert {
         requireProposal(context);
         long epoch = GovernanceState.inForce(context, context.height()).epoch() + 1;
-        LedgerConfig next = applyOrRevert(decided.get(context).orElseThrow(), () -> List.of(change));
+        LedgerConfig previous = decided.get(context).orElseThrow();
+        LedgerConfig next = applyOrRevert(previous, () -> List.of(change));
+        if (!next.parameters().timeZone().equals(previous.parameters().timeZone())) {
+            timeZone.set(context, next.parameters().timeZone());
+        }
         ValidatorSet validators = new ValidatorSet(epoch, next.validators().validators());
         decided.set(context, new LedgerConfig(validators, next.parameters(), next.governance()));
     }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.StateReader;
+import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -41,8 +42,19 @@ public final class GovernanceState {
                 TABLES.governors.encode(change.config().governance().orElseThrow()));
         state.put(TABLES.before.stateKey(), TABLES.before.encode(before));
         state.put(TABLES.decided.stateKey(), TABLES.decided.encode(change.config()));
+        state.putAll(ofTimeZone(change.config().parameters().timeZone()));
         state.put(SCHEDULED, TABLES.scheduled.encode(change));
         return state;
+    }
+
+    /** The state that holds a time zone, also in a ledger without governors. UTC needs none at the start. */
+    public static Map<Bytes, Bytes> ofTimeZone(String rule) {
+        return Map.of(TABLES.timeZone.stateKey(), TABLES.timeZone.encode(rule));
+    }
+
+    /** The POSIX TZ rule by which contracts tell dates. */
+    public static String timeZone(StateReader state) {
+        return TABLES.timeZone.get(state).orElse(PosixTimeZone.UTC);
     }
 
     static Call<?> decode(Bytes call) {

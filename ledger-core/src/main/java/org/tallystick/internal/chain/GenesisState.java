@@ -33,6 +33,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
@@ -72,6 +73,12 @@ public final class GenesisState {
         }
         if (genesis.governance().isPresent()) {
             put(changes, GovernanceContract.ID, GovernanceState.of(genesis.config()));
+        }
+        if (!genesis.parameters().timeZone().equals(Parameters.DEFAULT.timeZone())) {
+            put(
+                    changes,
+                    GovernanceContract.ID,
+                    GovernanceState.ofTimeZone(genesis.parameters().timeZone()));
         }
         if (genesis.lists(RegistryContract.ID)) {
             put(changes, RegistryContract.ID, RegistryState.of(genesis));

@@ -5,6 +5,7 @@ import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
@@ -16,6 +17,9 @@ import org.tallystick.model.ValidatorSet;
 /** The canonical encoding of validators, parameters and governors, and their hash in headers. */
 public final class ConfigCodec {
     private static final int VERSION = 1;
+
+    /** Of parameters that end with a time zone other than UTC. */
+    private static final int ZONED = 2;
 
     private static final int MAX_NAME = 64;
     private static final Bytes HASH_TAG = Bytes.utf8("tallystick/conf ");
@@ -85,7 +89,8 @@ public final class ConfigCodec {
 
     /** Writes parameters into something larger. */
     public static void write(Parameters parameters, CanonicalWriter out) {
-        out.u8(VERSION)
+        boolean isZoned = !parameters.timeZone().equals(PosixTimeZone.UTC);
+        out.u8(isZoned ? ZONED : VERSION)
                 .u32(parameters.protocol())
                 .u32(parameters.maxBlockBytes())
                 .u32(parameters.maxBlockTransactions())
@@ -97,6 +102,9 @@ public final class ConfigCodec {
                 .u32(parameters.maxViewTimeoutMs())
                 .u32(parameters.heartbeatMs())
                 .bytes16(parameters.engineSettings());
+        if (isZoned) {
+            out.text(parameters.timeZone());
+        }
     }
 
     public static ValidatorSet readValidators(CanonicalReader in) throws MalformedException {
@@ -112,7 +120,10 @@ public final class ConfigCodec {
 
     /** Reads parameters from something larger. */
     public static Parameters readParameters(CanonicalReader in) throws MalformedException {
-        requireVersion(in.u8("version of the parameters"), "parameters");
+        int version = in.u8("version of the parameters");
+        if (version != ZONED) {
+            requireVersion(version, "parameters");
+        }
         return in.part(
                 "parameters",
                 reader -> new Parameters(
@@ -126,7 +137,16 @@ public final class ConfigCodec {
                         reader.u32("view_timeout_ms", Integer.MAX_VALUE),
                         reader.u32("max_view_timeout_ms", Integer.MAX_VALUE),
                         reader.u32("heartbeat_ms", Integer.MAX_VALUE),
-                        reader.bytes16("engine_settings", Parameters.MAX_ENGINE_SETTINGS)));
+                        reader.bytes16("engine_settings", Parameters.MAX_ENGINE_SETTINGS),
+                        version == ZONED ? readTimeZone(reader) : PosixTimeZone.UTC));
+    }
+
+    private static String readTimeZone(CanonicalReader in) throws MalformedException {
+        String rule = in.text("time_zone", PosixTimeZone.MAX_LENGTH);
+        if (rule.equals(PosixTimeZone.UTC)) { // it would have two encodings
+            throw new MalformedException("parameters with the time zone " + rule + " have the version " + VERSION);
+        }
+        return rule;
     }
 
     private static void requireVersion(int version, String what) throws MalformedException {

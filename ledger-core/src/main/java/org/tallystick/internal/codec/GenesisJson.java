@@ -69,6 +69,7 @@ public final class GenesisJson {
             "max_view_timeout_ms",
             "heartbeat_ms");
     private static final String SETTINGS = "engine_settings";
+    private static final String TIME_ZONE = "time_zone";
 
     private GenesisJson() {}
 
@@ -145,7 +146,9 @@ public final class GenesisJson {
 
     private static Parameters parameters(JsonNode object) throws MalformedException {
         JsonNode settings = object.members().get(SETTINGS); // optional
-        Map<String, JsonNode> in = object.object(settings == null ? PARAMETERS : with(PARAMETERS, SETTINGS));
+        JsonNode zone = object.members().get(TIME_ZONE); // optional
+        Set<String> names = settings == null ? PARAMETERS : with(PARAMETERS, SETTINGS);
+        Map<String, JsonNode> in = object.object(zone == null ? names : with(names, TIME_ZONE));
         Parameters parameters = object.make(() -> new Parameters(
                 in.get("protocol").natural(),
                 in.get("max_block_bytes").natural(),
@@ -157,7 +160,8 @@ public final class GenesisJson {
                 in.get("view_timeout_ms").natural(),
                 in.get("max_view_timeout_ms").natural(),
                 in.get("heartbeat_ms").natural(),
-                Bytes.EMPTY));
+                Bytes.EMPTY,
+                zone == null ? Parameters.DEFAULT.timeZone() : zone.text()));
         return settings == null
                 ? parameters
                 : settings.make(() -> parameters.toBuilder()

@@ -92,6 +92,9 @@ final class GenesisPrinter {
                 "view_timeout_ms", parameters.viewTimeoutMs(),
                 "max_view_timeout_ms", parameters.maxViewTimeoutMs(),
                 "heartbeat_ms", parameters.heartbeatMs());
+        if (!parameters.timeZone().equals(Parameters.DEFAULT.timeZone())) {
+            all.put("time_zone", parameters.timeZone());
+        }
         if (parameters.engineSettings().size() > 0) {
             all.put("engine_settings", parameters.engineSettings().toHex());
         }

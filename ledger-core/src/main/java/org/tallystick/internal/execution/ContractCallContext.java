@@ -2,6 +2,7 @@ package org.tallystick.internal.execution;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -182,6 +183,16 @@ final class ContractCallContext implements SystemContext {
     @Override
     public Duration stoppedFor(Instant now) {
         return reader(contract).stoppedFor(now);
+    }
+
+    @Override
+    public LocalDate dateOf(Instant instant) {
+        return reader(contract).dateOf(instant);
+    }
+
+    @Override
+    public Instant startOf(LocalDate date) {
+        return reader(contract).startOf(date);
     }
 
     @Override

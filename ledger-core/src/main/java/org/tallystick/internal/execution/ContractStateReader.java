@@ -2,6 +2,7 @@ package org.tallystick.internal.execution;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.contract.ContractRevert;
@@ -10,10 +11,13 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -81,6 +85,21 @@ public record ContractStateReader(
         }
         meter.call(0);
         return other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1));
+    }
+
+    @Override
+    public LocalDate dateOf(Instant instant) {
+        return timeZone().dateOf(instant);
+    }
+
+    @Override
+    public Instant startOf(LocalDate date) {
+        return timeZone().startOf(date);
+    }
+
+    private PosixTimeZone timeZone() {
+        return PosixTimeZone.parse(GovernanceState.timeZone(
+                new ContractStateReader(contracts, GovernanceContract.ID, state, meter, depth)));
     }
 
     @Override

@@ -1,6 +1,11 @@
 package org.tallystick.internal.schema;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +16,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
@@ -107,6 +113,22 @@ final class CodecBuilder {
             case INSTANT ->
                 new Simple<Instant>(
                         what, (value, out) -> out.i64(millis(value, what)), in -> Instant.ofEpochMilli(in.i64(what)));
+            case DATE ->
+                new Simple<LocalDate>(
+                        what,
+                        (value, out) -> out.i32(TimeFields.days(value, what)),
+                        in -> TimeFields.readDate(in, what));
+            case MONTH ->
+                new Simple<YearMonth>(
+                        what,
+                        (value, out) -> out.i32(TimeFields.months(value, what)),
+                        in -> TimeFields.readMonth(in, what));
+            case DURATION ->
+                new Simple<Duration>(
+                        what,
+                        (value, out) -> out.i64(TimeFields.millis(value, what)),
+                        in -> Duration.ofMillis(in.i64(what)));
+            case DECIMAL -> new Simple<Decimal>(what, CodecBuilder::writeDecimal, in -> readDecimal(in, what));
             case HASH -> new Simple<Hash>(what, (value, out) -> out.hash(value), in -> in.hash(what));
             case ACCOUNT ->
                 new Simple<AccountId>(what, (value, out) -> out.hash(value.hash()), in -> new AccountId(in.hash(what)));
@@ -130,6 +152,24 @@ final class CodecBuilder {
     private static TransactionSignature signature(CanonicalReader in, String what) throws MalformedException {
         PublicKey key = in.publicKey(what);
         return new TransactionSignature(key, in.raw(what, key.scheme().signatureSize()));
+    }
+
+    /** The number of 10⁻¹⁸ths in 128 bits, with the sign bit inverted as in every signed integer. */
+    private static void writeDecimal(Decimal value, CanonicalWriter out) {
+        BigInteger scaled =
+                value.toBigDecimal().movePointRight(Decimal.MAX_PLACES).toBigIntegerExact();
+        out.i64(scaled.shiftRight(Long.SIZE).longValue());
+        out.i64(scaled.longValue() ^ Long.MIN_VALUE); // the lower half has no sign bit
+    }
+
+    private static Decimal readDecimal(CanonicalReader in, String what) throws MalformedException {
+        byte[] bits = in.raw(what, 2 * Long.BYTES).toArray();
+        bits[0] ^= Byte.MIN_VALUE;
+        try {
+            return Decimal.of(new BigDecimal(new BigInteger(bits), Decimal.MAX_PLACES));
+        } catch (ArithmeticException e) {
+            throw new MalformedException(what + " is out of range: " + e.getMessage());
+        }
     }
 
     private static long millis(Instant value, String what) {

@@ -28,6 +28,7 @@ enum DifferencePhrase {
     CHANGED_TABLE("The table %s becomes %s.", "De tabel %s wordt %s."),
     KEY_TO_VALUE("%s (from %s to %s)", "%s (van %s naar %s)"),
     UNLISTED("%s, without a list of its keys", "%s, zonder lijst van de sleutels"),
+    INDEXED("%s, with an index by %s", "%s, met een index op %s"),
     NEW_PERSONAL("New personal data %s.", "Nieuwe persoonsgegevens %s."),
     DROPPED_PERSONAL(
             "The personal data %s is no longer taken. Old attachments stay readable.",

@@ -121,6 +121,9 @@ public final class SchemaDifference {
             return table.name() + " (" + value + ")";
         }
         String words = DifferencePhrase.KEY_TO_VALUE.in(language, table.name(), TypeNotation.of(table.key()), value);
+        for (List<String> fields : table.indexes()) {
+            words = DifferencePhrase.INDEXED.in(language, words, String.join(", ", fields));
+        }
         return table.listed() ? words : DifferencePhrase.UNLISTED.in(language, words);
     }
 

@@ -24,7 +24,7 @@ import org.tallystick.schema.RecordType;
  * <ul>
  *   <li>A record keeps its fields with their order, types, limits and units. It may go out of use and come back.
  *   <li>An enum may get values at its end, and a sealed interface more records, wherever they are used.
- *   <li>Calls and queries stay, with their answers. Tables stay, with their numbers.
+ *   <li>Calls and queries stay, with their answers. Tables stay, with their numbers; so do their indexes.
  *   <li>A personal record keeps its blobs and its retention class.
  * </ul>
  *
@@ -174,6 +174,7 @@ public final class SchemaEvolution {
                     && now.listed() == old.listed()
                     && reads(now.key(), old.key())
                     && reads(now.value(), old.value())) {
+                compareIndexes(old, now, when);
                 return;
             }
         }
@@ -182,6 +183,18 @@ public final class SchemaEvolution {
                 "table " + old.name() + " must stay number " + (index + 1) + ", with the same key and value as" + when
                         + " (" + notation(old.key()) + " to " + notation(old.value()) + "), and "
                         + (old.listed() ? "listed" : "not listed") + "; make new tables after all others");
+    }
+
+    /** The state holds each index under its number, and only the index that was declared there keeps it true. */
+    private void compareIndexes(ContractSchema.Table old, ContractSchema.Table now, String when) {
+        int kept = Math.min(old.indexes().size(), now.indexes().size());
+        if (!now.indexes().subList(0, kept).equals(old.indexes())) {
+            report(
+                    "indexes of " + old.name(),
+                    "table " + old.name() + " had the indexes "
+                            + SafeText.line(old.indexes().toString(), MAX_QUOTED) + when
+                            + " and must keep them in this order; make new indexes after them");
+        }
     }
 
     private void comparePersonal(PersonalRecord old, Optional<PersonalRecord> now, String when) {

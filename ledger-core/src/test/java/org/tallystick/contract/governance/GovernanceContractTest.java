@@ -18,6 +18,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -118,6 +119,25 @@ class GovernanceContractTest {
     private static Change settings(int lanes) {
         Parameters base = Parameters.DEFAULT;
         return new Change.SetParameters(base.toBuilder().maxLanes(lanes).build());
+    }
+
+    @Test
+    void theGovernorsChangeTheTimeZoneThatContractsRead() throws ContractRevert {
+        StateReader state = key -> Optional.ofNullable(bench.state().get(key));
+        propose(
+                0,
+                new Change.SetParameters(
+                        Parameters.DEFAULT.toBuilder().timeZone("JST-9").build()));
+        approve(1, 0);
+        assertThat(GovernanceState.timeZone(state)).isEqualTo("UTC0");
+        approve(2, 0);
+        assertThat(GovernanceState.timeZone(state)).isEqualTo("JST-9");
+
+        bench.skip(5);
+        propose(0, new Change.SetParameters(Parameters.DEFAULT));
+        approve(1, 0);
+        approve(2, 0);
+        assertThat(GovernanceState.timeZone(state)).isEqualTo("UTC0");
     }
 
     @Test

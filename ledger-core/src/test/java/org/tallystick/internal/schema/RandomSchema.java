@@ -1,6 +1,7 @@
 package org.tallystick.internal.schema;
 
 import java.time.Instant;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,10 @@ final class RandomSchema {
             case BOOLEAN -> random.nextBoolean();
             case AMOUNT -> Amount.of(random.nextLong() >>> 1);
             case INSTANT -> Instant.ofEpochMilli(random.nextLong());
+            case DATE -> make.date();
+            case MONTH -> YearMonth.from(make.date());
+            case DURATION -> make.duration();
+            case DECIMAL -> make.decimal();
             case HASH -> make.hash();
             case ACCOUNT -> make.account();
             case KEY -> make.publicKey();

@@ -2,6 +2,7 @@ package org.tallystick.testkit;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,6 +24,8 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
@@ -133,6 +136,16 @@ public final class ContractBench {
     /** Moves the time of the next block ahead, without adding a block. */
     public void advance(Duration by) {
         lastBlockTime = lastBlockTime.plus(by);
+    }
+
+    /** Sets the ledger's time zone, which is UTC by default; see {@link Parameters.Builder#timeZone(ZoneId)}. */
+    public void timeZone(ZoneId zone) {
+        String rule = Parameters.DEFAULT.toBuilder().timeZone(zone).build().timeZone();
+        Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
+        GovernanceState.ofTimeZone(rule)
+                .forEach((key, value) ->
+                        changes.put(HashedKey.of(StateKey.of(GovernanceContract.ID, key)), Optional.of(value)));
+        apply(changes);
     }
 
     /**

@@ -1,5 +1,8 @@
 package org.tallystick.testkit;
 
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +20,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
 import org.tallystick.model.Hash;
@@ -231,6 +235,23 @@ public final class Generators {
         return new AccountRecord(List.copyOf(keys), between(1, keys.size()), List.copyOf(delegates));
     }
 
+    /** A date that a field can hold: in the years 1 to 9999. */
+    public LocalDate date() {
+        LocalDate first = LocalDate.of(1, 1, 1);
+        return first.plusDays(between(0, ChronoUnit.DAYS.between(first, LocalDate.of(9999, 12, 31))));
+    }
+
+    /** A duration that a field can hold: whole milliseconds, of any size and sign. */
+    public Duration duration() {
+        return Duration.ofMillis(random.nextLong() >> random.nextInt(Long.SIZE));
+    }
+
+    /** A decimal of any size and sign. */
+    public Decimal decimal() {
+        Decimal whole = Decimal.of(random.nextLong() >> random.nextInt(Long.SIZE));
+        return whole.plus(Decimal.of(random.nextLong() >> random.nextInt(Long.SIZE), between(0, Decimal.MAX_PLACES)));
+    }
+
     /** Parameters, not necessarily sensible ones. */
     public Parameters parameters() {
         int blockBytes = between(1 << 10, 32 << 20);
@@ -246,7 +267,8 @@ public final class Generators {
                 viewTimeout,
                 between(viewTimeout, 60_000),
                 between(0, 86_400_000),
-                bytes(between(0, 1) * between(0, 40)));
+                bytes(between(0, 1) * between(0, 40)),
+                viewTimeout % 2 == 0 ? Parameters.DEFAULT.timeZone() : "CET-1CEST,M3.5.0,M10.5.0/3");
     }
 
     /** A validator set of 1 to {@code max}. */

@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
@@ -95,12 +98,16 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
             return nearestTimestamp(time).atOffset(ZoneOffset.UTC);
         } else if (value instanceof Amount amount) {
             return amount.units();
+        } else if (value instanceof Duration duration) {
+            return duration.toMillis();
+        } else if (value instanceof Decimal decimal) {
+            return decimal.toBigDecimal();
         } else if (value instanceof Bytes bytes) {
             return bytes.toArray();
         } else if (value instanceof List) {
             return JsonText.compact(ValueJson.write(type, value));
         }
-        return value instanceof Long ? value : ValueJson.scalar(value);
+        return value instanceof Long || value instanceof LocalDate ? value : ValueJson.scalar(value);
     }
 
     private static Instant nearestTimestamp(Instant time) {
@@ -178,7 +185,13 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         if (equals(TIME)) {
             return row.getObject(index, OffsetDateTime.class).toInstant().toString();
         }
-        Object value = row.getObject(index);
+        // A java.sql.Date would follow the host's time zone, and the Julian calendar before 1582.
+        Object value = type == FieldType.Basic.DATE ? row.getObject(index, LocalDate.class) : row.getObject(index);
+        if (value instanceof BigDecimal number) {
+            return number.toPlainString();
+        } else if (type == FieldType.Basic.DURATION && value instanceof Long millis) {
+            return (String) ValueJson.scalar(Duration.ofMillis(millis));
+        }
         return value instanceof byte[] bytes ? Bytes.wrap(bytes).toHex() : Objects.toString(value, null);
     }
 
@@ -194,6 +207,9 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
                 ? path
                 : path.substring(0, MAX_PATH_IN_ID)
                         + Sha256.hash(Bytes.utf8(path)).toHex();
+        if (type == FieldType.Basic.DURATION) { // shares no column with the numbers of another record
+            return bounded + " duration";
+        }
         return bounded + " " + (inMillis ? "milliseconds" : sqlType());
     }
 
@@ -202,7 +218,10 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
             return type instanceof FieldType.Data ? "bytea" : "varchar";
         }
         return switch (basic) {
-            case LONG, AMOUNT -> "bigint";
+            case LONG, AMOUNT, DURATION -> "bigint";
+            case DECIMAL -> "numeric(38, 18)";
+            case DATE -> "date";
+            case MONTH -> "varchar(7)";
             case INT -> "integer";
             case BOOLEAN -> "boolean";
             case INSTANT -> inMillis ? "bigint" : "timestamp with time zone";
@@ -248,6 +267,6 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
                         : path.replace("key", "id");
             default -> path.substring(path.indexOf('.') + 1).replace(ValueJson.TYPE, "record_type");
         };
-        return inMillis ? name + "_ms" : name;
+        return inMillis || type == FieldType.Basic.DURATION ? name + "_ms" : name;
     }
 }

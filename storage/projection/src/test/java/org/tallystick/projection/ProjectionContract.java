@@ -44,6 +44,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
@@ -242,6 +243,13 @@ abstract class ProjectionContract implements DerivedRowsContract {
             assertThat(sql("select amount from ledger_grants_given_events")).containsExactly("1");
             assertThat(sql("select own from ledger_token_balances")).isEmpty();
             assertThat(sql("select amount from ledger_token_balances_2")).isEmpty();
+        }
+    }
+
+    @Test
+    void datesDurationsAndDecimalsAreFilteredAndOrderedAsTheirValues() throws Exception {
+        try (var keepsAnEmbeddedDatabaseOpen = source().getConnection()) {
+            new RoundTrip(7).checkTypes(source(), Basic.DATE, Basic.MONTH, Basic.DURATION, Basic.DECIMAL);
         }
     }
 

@@ -1,6 +1,9 @@
 package org.tallystick.projection;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.stream.IntStream;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.FieldType;
@@ -41,6 +45,18 @@ final class RandomSchemas {
             "key",
             "x".repeat(64),
             "x".repeat(63) + "y");
+    // The Julian calendar lacks the second date, and Samoa the fourth.
+    private static final List<String> DATES =
+            List.of("0001-01-01", "1582-10-10", "1969-12-31", "2011-12-30", "9999-12-31");
+    private static final List<String> DECIMALS = List.of(
+            "-99999999999999999999.999999999999999999",
+            "-0.5",
+            "0",
+            "0.000000000000000001",
+            "9",
+            "100",
+            "99999999999999999999.999999999999999998",
+            "99999999999999999999.999999999999999999");
     private static final List<String> PIECES = List.of(
             "",
             " ",
@@ -183,6 +199,10 @@ final class RandomSchemas {
             case BOOLEAN -> random.nextBoolean();
             case AMOUNT -> Amount.of(Math.max(0, pick(LONGS)));
             case INSTANT -> Instant.ofEpochMilli(pick(MILLIS));
+            case DATE -> LocalDate.parse(pick(DATES));
+            case MONTH -> YearMonth.from(LocalDate.parse(pick(DATES)));
+            case DURATION -> Duration.ofMillis(pick(LONGS));
+            case DECIMAL -> Decimal.parse(pick(DECIMALS));
             case HASH -> Hash.of(bytes(32).toArray());
             case ACCOUNT -> new AccountId(Hash.of(bytes(32).toArray()));
             case KEY -> pick(List.of(Town.FAMILY, Town.FOUNDATION)).publicKey();

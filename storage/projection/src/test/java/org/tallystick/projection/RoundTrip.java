@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,6 +30,7 @@ import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
@@ -61,6 +63,10 @@ final class RoundTrip {
         int compare(Leaf other) {
             if (value instanceof Instant time) {
                 return time.compareTo((Instant) other.value);
+            } else if (value instanceof Duration duration) {
+                return duration.compareTo((Duration) other.value);
+            } else if (value instanceof Decimal decimal) {
+                return decimal.compareTo((Decimal) other.value);
             } else if (value instanceof Number || value instanceof Amount) {
                 return Long.compare(Long.parseLong(text()), Long.parseLong(other.text()));
             }
@@ -78,6 +84,13 @@ final class RoundTrip {
     /** A table of random types. */
     void check(DataSource source, boolean wide) throws Exception {
         check(source, generator.key(), generator.variant(wide ? generator.wide() : generator.record(3)));
+    }
+
+    /** A table with a field of each of some types. */
+    void checkTypes(DataSource source, FieldType.Basic... types) throws Exception {
+        Map<String, FieldType> fields = new TreeMap<>();
+        Arrays.stream(types).forEach(type -> fields.put(type.toString(), type));
+        check(source, generator.record(fields), generator.record(fields));
     }
 
     /** A table with a field for each of some names. */

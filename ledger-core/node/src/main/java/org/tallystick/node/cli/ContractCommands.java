@@ -170,7 +170,12 @@ final class ContractCommands {
         if (type instanceof FieldType.Choice choice) {
             return String.join("|", choice.values());
         } else if (type instanceof FieldType.Basic basic) {
-            return basic.name();
+            return switch (basic) {
+                case DATE -> "YYYY-MM-DD";
+                case MONTH -> "YYYY-MM";
+                case DURATION -> "PnDTnHnMnS";
+                default -> basic.name();
+            };
         } else if (isJson(type)) {
             return "JSON";
         }

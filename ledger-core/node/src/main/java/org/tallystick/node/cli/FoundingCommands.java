@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -123,6 +124,12 @@ final class FoundingCommands {
                 description = "Governors that decide. Default: more than half.")
         private Integer threshold;
 
+        @Option(
+                names = "--time-zone",
+                paramLabel = "ZONE",
+                description = "For dates: Europe/Amsterdam, or a POSIX TZ rule. Default: UTC.")
+        private String timeZone = "UTC";
+
         @Option(names = "--any-account", description = "Let accounts make calls without being admitted.")
         private boolean anyAccount;
 
@@ -149,12 +156,25 @@ final class FoundingCommands {
             if (!anyAccount) {
                 builder = builder.closedNetwork();
             }
-            Genesis genesis = builder.governance(new Governance(governors, deciding, recovering))
+            Genesis genesis = builder.parameters(withTimeZone(timeZone))
+                    .governance(new Governance(governors, deciding, recovering))
                     .build();
             GenesisFile.save(out, genesis);
             Hash id = GenesisCodec.chainId(genesis);
             return Reply.ok(summary(genesis) + "Send " + out + " to all, and tell them its id in another way:\n" + id)
                     .with("id", id);
+        }
+    }
+
+    /** The default parameters with a zone: a name that this JDK knows, or else a rule. */
+    private static org.tallystick.model.Parameters withTimeZone(String zone) {
+        var parameters = org.tallystick.model.Parameters.DEFAULT.toBuilder();
+        try {
+            boolean isName = ZoneId.getAvailableZoneIds().contains(zone);
+            return (isName ? parameters.timeZone(ZoneId.of(zone)) : parameters.timeZone(zone)).build();
+        } catch (IllegalArgumentException e) {
+            throw Exit.USAGE.because(
+                    "--time-zone " + zone + " is no usable name of a zone, and no rule: " + e.getMessage());
         }
     }
 
@@ -166,6 +186,7 @@ final class FoundingCommands {
                 genesis.contracts().stream().map(contract -> contract.id().name()));
         return "Validators: " + validators + "; " + genesis.validators().maxFaulty() + " may fail\n"
                 + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
+                + "Time zone:  " + genesis.parameters().timeZone() + "\n"
                 + "Contracts:  " + contracts + "\n";
     }
 

@@ -2,6 +2,7 @@ package org.tallystick.gateway.internal.openapi;
 
 import java.util.List;
 import java.util.Map;
+import org.tallystick.internal.schema.TimeFields;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 
@@ -58,6 +59,11 @@ final class JsonSchemas {
                 ofType("string")
                         .and("description", "RFC 3339; Unix milliseconds outside the years 1 to 9999")
                         .build();
+            // With the format "date", generated JavaScript would use a Date, whose day depends on the time zone.
+            case DATE -> matching(TimeFields.MONTH + "-[0-9]{2}");
+            case MONTH -> matching(TimeFields.MONTH);
+            case DURATION -> matching(TimeFields.DURATION); // the format "duration" has neither sign nor fraction
+            case DECIMAL -> matching("-?[0-9]{1,20}([.][0-9]{1,18})?");
             case HASH, ACCOUNT -> matching("[0-9a-f]{64}");
             case KEY -> matching("ed25519:[0-9a-f]{64}");
             case SIGNATURE -> matching("ed25519:[0-9a-f]{64}:[0-9a-f]{128}");

@@ -39,6 +39,7 @@ public final class PageFiles {
             "/js/client/genesis.js",
             "/js/client/keys.js",
             "/js/client/objects.js",
+            "/js/client/scalars.js",
             "/js/client/proofs.js",
             "/js/client/signing.js",
             "/js/client/streams.js",

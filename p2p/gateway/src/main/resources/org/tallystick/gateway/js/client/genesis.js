@@ -15,8 +15,10 @@ import { instantText } from './values.js';
  */
 
 /**
- * The configuration of an epoch. `lanes` is the parameter max_lanes, and `bytes` is the encoding that headers hash.
- * @typedef {{epoch: number, validators: Validator[], lanes: number, bytes: Uint8Array} & Governance} Config
+ * The configuration of an epoch. `lanes` is the parameter max_lanes, `timeZone` is a POSIX TZ rule, and `bytes` is the
+ * encoding that headers hash.
+ * @typedef {{epoch: number, validators: Validator[], lanes: number, timeZone: string, bytes: Uint8Array}
+ *   & Governance} Config
  */
 
 /**
@@ -44,6 +46,7 @@ import { instantText } from './values.js';
 /** Of validator sets, parameters, governors and checkpoints alike. */
 const VERSION = 1;
 const GOVERNED_GENESIS_VERSION = 2;
+const ZONED_PARAMETERS_VERSION = 2;
 const MAX_NAME_BYTES = 64;
 
 /** The names that validators and governors can have; none passes for several in a list. */
@@ -77,11 +80,12 @@ function readValidatorSet(input) {
 
 /**
  * @param {ByteReader} input
- * @returns {Encoded<{lanes: number}>}
+ * @returns {Encoded<{lanes: number, timeZone: string}>}
  */
 function readParameters(input) {
   const start = input.position;
-  input.expect('version of the parameters', VERSION);
+  const version = input.uint(U8, ZONED_PARAMETERS_VERSION);
+  check(version >= VERSION, 'the version of the parameters is not known');
   input.skip('protocol', U32);
   input.skip('max_block_bytes', U32);
   input.skip('max_block_transactions', U32);
@@ -93,7 +97,8 @@ function readParameters(input) {
   input.skip('max_view_timeout_ms', U32);
   input.skip('heartbeat_ms', U32);
   input.skip('engine_settings', input.uint(U16));
-  return { value: { lanes }, bytes: input.since(start) };
+  const timeZone = version === ZONED_PARAMETERS_VERSION ? input.text() : 'UTC0';
+  return { value: { lanes, timeZone }, bytes: input.since(start) };
 }
 
 /**

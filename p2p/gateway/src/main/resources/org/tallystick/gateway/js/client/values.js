@@ -18,8 +18,10 @@ import {
 } from './bytes.js';
 import { check } from './errors.js';
 import { isDate, snapshot } from './objects.js';
+import { DATE, DECIMAL, DURATION, MONTH } from './scalars.js';
 
 /** @import { BytePart } from './bytes.js' */
+/** @import { Scalar } from './scalars.js' */
 
 /**
  * A type of a schema.
@@ -42,7 +44,7 @@ import { isDate, snapshot } from './objects.js';
  * @property {{name: string, answer: ValueType}[]} queries
  * @property {string[]} events
  * @property {string[]} reasons
- * @property {{name: string, key: ValueType, value: ValueType, listed: boolean}[]} tables
+ * @property {{name: string, key: ValueType, value: ValueType, listed: boolean, indexes?: string[][]}[]} tables
  * @property {{name: string, retentionClass: string, blobs: string[]}[]} [personal] the records that attachments hold; a
  *   field of the type `Attachment<Name>` refers to one, and its fields that are blobs have the type `nothing`
  * @property {Record<string, Field[] | string[]>} types the fields of each record, and the names of each enum
@@ -69,6 +71,7 @@ import { isDate, snapshot } from './objects.js';
 
 const LONG_OFFSET = 1n << 63n;
 const INT_OFFSET = 1n << 31n;
+const DECIMAL_SIZE = 16;
 const FIRST_DATE_MILLIS = Date.parse('0001-01-01T00:00:00.000Z');
 const LAST_DATE_MILLIS = Date.parse('9999-12-31T23:59:59.999Z');
 const TIME_WITH_ZONE = /T.*(Z|[+-]\d\d:\d\d)$/;
@@ -136,6 +139,30 @@ function instantCodec() {
 }
 
 /**
+ * A text that is stored as a signed integer. Only texts are taken: a Date has no day without a time zone, and a number
+ * such as 0.1 is not exact.
+ * @param {number} size in bytes
+ * @param {Scalar} scalar
+ * @returns {Codec}
+ */
+function scalarCodec(size, { expected, min, max, toNumber, toText }) {
+  const offset = 1n << BigInt(8 * size - 1);
+  return {
+    write(value, _type, path) {
+      const number = typeof value === 'string' ? toNumber(value) : undefined;
+      check(number !== undefined, `${path}: expected ${expected}`);
+      expect(number >= min && number <= max, path, `a value from ${toText(min)} to ${toText(max)}`);
+      return uint(size, number + offset);
+    },
+    read(input, { type }) {
+      const number = input.bigUint(size) - offset;
+      check(number >= min && number <= max, `a ${type} is out of range`);
+      return toText(number);
+    },
+  };
+}
+
+/**
  * Hashes, keys and signatures: hexadecimal text of a fixed length, where a key has its scheme in front.
  * @param {RegExp} form
  * @param {Codec['read']} read
@@ -159,6 +186,10 @@ const BUILT_IN_CODECS = {
   int: integerCodec(U32, INT_OFFSET, Number),
   amount: integerCodec(U64, 0n, String),
   instant: instantCodec(),
+  date: scalarCodec(U32, DATE),
+  month: scalarCodec(U32, MONTH),
+  duration: scalarCodec(U64, DURATION),
+  decimal: scalarCodec(DECIMAL_SIZE, DECIMAL),
   hash: HASH_CODEC,
   account: HASH_CODEC,
   key: hexCodec(/^ed25519:[0-9a-f]{64}$/, (input) => input.key()),

@@ -1,8 +1,9 @@
 // Input controls for the values of any contract, made from its schema.
+import { DURATION } from '../client/scalars.js';
 import { el, fill } from './elements.js';
-import { unitOf } from './formats.js';
+import { DECIMAL_SIGN, TIME_UNITS, unitOf } from './formats.js';
 import { session } from './session.js';
-import { phrase, t } from './texts.js';
+import { findText, phrase, t } from './texts.js';
 import { contentType, fieldsOf, title } from './values.js';
 
 /** @import { Field, Schema, ValueType } from '../../tallystick.js' */
@@ -91,6 +92,40 @@ function numberField(type, name) {
     return String(BigInt(whole + fraction.padEnd(digits, '0')));
   };
   return textField(name, attributes, { hint: unit, parse });
+}
+
+/**
+ * A decimal with a point or a comma, and no separator of thousands.
+ * @param {ValueType} type
+ * @param {string} name
+ */
+function decimalField({ unit }, name) {
+  const attributes = { required: true, pattern: '-?\\d{1,20}([.,]\\d{1,18})?', placeholder: `0${DECIMAL_SIGN}0` };
+  return textField(name, attributes, { hint: unit, parse: (typed) => typed.replace(',', '.') });
+}
+
+/**
+ * Browsers without a picker for months show a field for text, which the pattern and the placeholder serve.
+ * @param {string} name
+ */
+function monthField(name) {
+  const asText = { pattern: '\\d{4}-(0[1-9]|1[0-2])', placeholder: '2026-01' };
+  return textField(name, { type: 'month', required: true, min: '0001-01', max: '9999-12', ...asText });
+}
+
+/**
+ * A whole number of days, hours, minutes or seconds.
+ * @param {string} name
+ * @returns {Control}
+ */
+function durationControl(name) {
+  const count = textField(t('form.count'), { required: true, pattern: '-?\\d{1,11}' });
+  const options = TIME_UNITS.map(({ unit, millis }) => [String(millis), findText(`form.unit.${unit}`) ?? unit]);
+  const unit = choice(t('form.unit'), options);
+  return {
+    node: el('fieldset', el('legend', name), el('div.row', count.node, unit.node)),
+    read: () => DURATION.toText(BigInt(count.read()) * BigInt(unit.read())),
+  };
 }
 
 /**
@@ -240,6 +275,14 @@ export function control(schema, type, name = '') {
       const attributes = { type: 'datetime-local', required: true };
       return textField(name, attributes, { parse: (typed) => new Date(typed).toISOString() });
     }
+    case 'date':
+      return textField(name, { type: 'date', required: true, min: '0001-01-01', max: '9999-12-31' });
+    case 'month':
+      return monthField(name);
+    case 'duration':
+      return durationControl(name);
+    case 'decimal':
+      return decimalField(type, name);
     case 'account':
       return hashField(name, knownAccounts());
     case 'hash':

@@ -1,5 +1,6 @@
 // Numbers, amounts and times in the reader's language.
 import { language } from '../../words.js';
+import { DURATION } from '../client/scalars.js';
 import { el, link } from './elements.js';
 import { t } from './texts.js';
 
@@ -10,12 +11,16 @@ export const UNLIMITED = '9223372036854775807';
 
 const LOCALE = language === 'nl' ? 'nl-NL' : 'en-GB';
 const DATE_FORMAT = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'medium' });
+// A day is the same for every reader, so these read and show it in one zone.
+const DAY_FORMAT = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeZone: 'UTC' });
+const MONTH_FORMAT = new Intl.DateTimeFormat(LOCALE, { year: 'numeric', month: 'long', timeZone: 'UTC' });
 const CURRENCY_CODE = /^[A-Z]{3}$/;
+export const DECIMAL_SIGN = language === 'nl' ? ',' : '.';
 const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 const SIZE_STEP = 1024;
 
 const MILLISECOND = { unit: 'millisecond', millis: 1 };
-const TIME_UNITS = [
+export const TIME_UNITS = [
   { unit: 'day', millis: 86_400_000 },
   { unit: 'hour', millis: 3_600_000 },
   { unit: 'minute', millis: 60_000 },
@@ -37,6 +42,47 @@ export function number(value) {
 export function time(instant) {
   const hasDate = instant.includes('T');
   return hasDate ? el('time', { datetime: instant }, DATE_FORMAT.format(new Date(instant))) : `${instant} ms`;
+}
+
+/** @param {string} day such as `2026-01-31` */
+export function date(day) {
+  return el('time', { datetime: day }, DAY_FORMAT.format(new Date(day)));
+}
+
+/** @param {string} yearAndMonth such as `2026-01` */
+export function month(yearAndMonth) {
+  return el('time', { datetime: yearAndMonth }, MONTH_FORMAT.format(new Date(yearAndMonth)));
+}
+
+/**
+ * The value of a `duration`, exactly.
+ * @param {string} text such as `PT36H`
+ * @returns {string} such as "1 day, 12 hours"
+ */
+export function lengthOfTime(text) {
+  const signed = DURATION.toNumber(text) ?? 0n;
+  let rest = signed < 0n ? -signed : signed;
+  const parts = [];
+  for (const { unit, millis } of [...TIME_UNITS, MILLISECOND]) {
+    const count = rest / BigInt(millis);
+    rest %= BigInt(millis);
+    if (count > 0n || (signed === 0n && unit === 'second')) {
+      parts.push(count.toLocaleString(LOCALE, { style: 'unit', unit, unitDisplay: 'long' }));
+    }
+  }
+  return (signed < 0n ? '−' : '') + parts.join(', ');
+}
+
+/**
+ * The value of a `decimal` with all its digits, and with its unit.
+ * @param {ValueType} type
+ * @param {string} text such as `-12.5`
+ * @returns {string}
+ */
+export function decimalNumber(type, text) {
+  const [whole, fraction] = text.replace('-', '').split('.');
+  const digits = (text.startsWith('-') ? '-' : '') + number(whole) + (fraction ? DECIMAL_SIGN + fraction : '');
+  return type.unit ? `${digits} ${type.unit}` : digits;
 }
 
 /** @param {string | number} height */

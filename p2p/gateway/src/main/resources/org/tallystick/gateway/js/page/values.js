@@ -2,7 +2,7 @@
 import { safeText } from '../../tallystick.js';
 import { language } from '../../words.js';
 import { badge, commas, el, facts, lines, link, short } from './elements.js';
-import { quantity, time } from './formats.js';
+import { date, decimalNumber, lengthOfTime, month, quantity, time } from './formats.js';
 import { DUTCH_NAMES } from './nl.js';
 import { session, shownSchema } from './session.js';
 import { fillIn, findText, phrase, t } from './texts.js';
@@ -148,6 +148,14 @@ export function show(schema, type, value, options = {}) {
       return accountLink(value, options);
     case 'instant':
       return time(value);
+    case 'date':
+      return date(value);
+    case 'month':
+      return month(value);
+    case 'duration':
+      return lengthOfTime(value);
+    case 'decimal':
+      return decimalNumber(type, value);
     case 'boolean':
       return t(value ? 'common.yes' : 'common.no');
     case 'text':

@@ -1,0 +1,171 @@
+package org.tallystick.contract;
+
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.IndexedField;
+import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.model.Bytes;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
+
+/**
+ * The entries of a table in the order of some of their fields. A {@link KeyIndex} holds a <em>position</em> for each: the
+ * encoded fields, the entry's state key, and a byte with that key's length less one.
+ *
+ * <p>Positions follow from the schema and the stored bytes alone, never from a contract's code. So a later version cannot
+ * compute others for the same entries.
+ *
+ * <p>A later version may add an index to a table that has entries. So the tree covers the entries up to some key, and the
+ * state says which. Each write to the table moves that key on, and lists read the entries beyond it from the table. A list
+ * is therefore always right, and only costs more until the tree is complete. Immutable.
+ */
+final class FieldIndex {
+    /** How many entries each write to the table adds to a tree that is not complete. */
+    private static final int FILL_PER_WRITE = 4;
+
+    /** Covers no state key: each begins with the number of its table, which is at least 1. */
+    private static final Bytes NONE_COVERED = Bytes.fromHex("00");
+
+    /** Stands in the state in place of the last covered key. */
+    private static final Bytes ALL_COVERED = Bytes.fromHex("0000");
+
+    private final Bytes tablePrefix;
+    private final KeyIndex tableKeys;
+    private final KeyIndex positions;
+    private final Bytes coveredKey;
+    private final List<IndexedField> fields;
+    private final List<ValueCodec<Object>> fieldCodecs;
+    private final ValueCodec<Object> keys;
+    private final ValueCodec<Object> values;
+
+    /**
+     * Prepares an index.
+     *
+     * @param number of the index within its table, from 1
+     */
+    FieldIndex(ContractSchema.Table table, int tableNumber, int number, List<IndexedField> fields) {
+        this.tablePrefix = new CanonicalWriter(1).u8(tableNumber).toBytes();
+        this.tableKeys = new KeyIndex(tableNumber);
+        this.positions = new KeyIndex(tableNumber, number);
+        this.coveredKey = new CanonicalWriter(4)
+                .u8(KeyIndex.LIBRARY_TABLE)
+                .u8(tableNumber)
+                .u8(number)
+                .u8(0)
+                .toBytes();
+        this.fields = fields;
+        this.fieldCodecs = fields.stream()
+                .map(field -> generic(field.type(), "index of " + table.name()))
+                .toList();
+        this.keys = generic(table.key(), "key of " + table.name());
+        this.values = generic(table.value(), "value of " + table.name());
+    }
+
+    @SuppressWarnings("unchecked")
+    private static ValueCodec<Object> generic(FieldType type, String what) {
+        return (ValueCodec<Object>) ValueCodec.of(type, Binding.GENERIC, what);
+    }
+
+    /** Follows a change that the table and its keys already have. */
+    void update(CallContext context, Bytes key, Optional<Bytes> before, Optional<Bytes> after) {
+        Bytes covered = covered(context);
+        if (covered.equals(ALL_COVERED) || key.compareTo(covered) <= 0) {
+            Optional<Bytes> from = before.flatMap(value -> positionOf(key, value));
+            Optional<Bytes> to = after.flatMap(value -> positionOf(key, value));
+            if (!from.equals(to)) {
+                from.ifPresent(position -> positions.remove(context, position));
+                to.ifPresent(position -> positions.add(context, position));
+            }
+        }
+        fill(context, covered, FILL_PER_WRITE);
+    }
+
+    /** Covers up to {@code max} further entries, at least 1; returns whether the tree is complete. */
+    boolean fill(CallContext context, int max) {
+        return fill(context, covered(context), max);
+    }
+
+    private boolean fill(CallContext context, Bytes covered, int max) {
+        if (covered.equals(ALL_COVERED)) {
+            return true;
+        }
+        List<Bytes> next = tableKeys.first(context, tablePrefix, Optional.of(covered), max);
+        for (Bytes key : next) {
+            storedPosition(context, key).ifPresent(position -> positions.add(context, position));
+        }
+        boolean isComplete = next.size() < max;
+        context.put(coveredKey, isComplete ? ALL_COVERED : next.get(max - 1));
+        return isComplete;
+    }
+
+    /** The state keys of the first entries whose position begins with a prefix, and lies after another if that is given. */
+    List<Bytes> first(StateReader state, Bytes prefix, Optional<Bytes> after, int max) {
+        NavigableSet<Bytes> found = uncovered(state, prefix, after);
+        found.addAll(positions.first(state, prefix, after, max));
+        return found.stream().limit(max).map(FieldIndex::keyIn).toList();
+    }
+
+    /** The state key of the last such entry. */
+    Optional<Bytes> last(StateReader state, Bytes prefix, Optional<Bytes> after) {
+        NavigableSet<Bytes> found = uncovered(state, prefix, after);
+        positions.last(state, prefix).filter(last -> isAfter(last, after)).ifPresent(found::add);
+        return Optional.ofNullable(found.pollLast()).map(FieldIndex::keyIn);
+    }
+
+    /** The wanted positions that the tree does not have yet. */
+    private NavigableSet<Bytes> uncovered(StateReader state, Bytes prefix, Optional<Bytes> after) {
+        NavigableSet<Bytes> found = new TreeSet<>();
+        Bytes covered = covered(state);
+        if (!covered.equals(ALL_COVERED)) {
+            for (Bytes key : tableKeys.first(state, tablePrefix, Optional.of(covered), Integer.MAX_VALUE)) {
+                storedPosition(state, key)
+                        .filter(position -> KeyIndex.startsWith(position, prefix) && isAfter(position, after))
+                        .ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    private static boolean isAfter(Bytes position, Optional<Bytes> after) {
+        return after.isEmpty() || position.compareTo(after.get()) > 0;
+    }
+
+    private Bytes covered(StateReader state) {
+        return state.get(coveredKey).orElse(NONE_COVERED);
+    }
+
+    private Optional<Bytes> storedPosition(StateReader state, Bytes key) {
+        return positionOf(key, StateMap.listedValue(state, key));
+    }
+
+    /** Empty for an entry that lacks one of the fields. */
+    private Optional<Bytes> positionOf(Bytes key, Bytes value) {
+        Object decodedKey = StateMap.decode(keys, key.slice(1, key.size() - 1));
+        Object decodedValue = StateMap.decode(values, value);
+        CanonicalWriter out = new CanonicalWriter(128);
+        for (int i = 0; i < fields.size(); i++) {
+            IndexedField field = fields.get(i);
+            Optional<Object> part = field.valueIn(field.isOfKey() ? decodedKey : decodedValue);
+            if (part.isEmpty()) {
+                return Optional.empty();
+            }
+            fieldCodecs.get(i).write(part.get(), out);
+        }
+        return Optional.of(position(out, key));
+    }
+
+    /** Completes a position of which the fields have been written. */
+    static Bytes position(CanonicalWriter fields, Bytes key) {
+        return fields.raw(key).u8(key.size() - 1).toBytes();
+    }
+
+    private static Bytes keyIn(Bytes position) {
+        int end = position.size() - 1;
+        int length = Byte.toUnsignedInt(position.get(end)) + 1;
+        return position.slice(end - length, length);
+    }
+}

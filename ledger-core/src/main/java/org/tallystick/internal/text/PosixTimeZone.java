@@ -1,0 +1,156 @@
+package org.tallystick.internal.text;
+
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.TemporalAdjusters;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A time zone as the text of the POSIX variable TZ, such as {@code CET-1CEST,M3.5.0,M10.5.0/3}. It is evaluated by arithmetic
+ * alone, never by the host's tables, and holds for all years alike. Days are given as {@code Mmonth.week.weekday} only;
+ * their times may be from −167 to 167 hours (RFC 9636, section 3.3.1). Immutable.
+ */
+public final class PosixTimeZone {
+    /** The rule of a ledger that states none. */
+    public static final String UTC = "UTC0";
+
+    /** The most characters in a rule. */
+    public static final int MAX_LENGTH = 64;
+
+    static final int HOUR = 3_600;
+    static final int DAY = 24 * HOUR;
+    static final int LAST_WEEK = 5;
+    static final int DEFAULT_TIME = 2 * HOUR;
+
+    private static final int MAX_OFFSET_HOURS = 18;
+    private static final int MAX_TIME_HOURS = 167;
+    private static final String NAME = "(?:[A-Za-z]{3,6}|<[A-Za-z0-9+-]{3,7}>)";
+    private static final String TIME = "([+-]?[0-9]{1,3}(?::[0-5][0-9]){0,2})";
+    private static final String CHANGE = ",M(1[0-2]|[1-9])\\.([1-5])\\.([0-6])(?:/" + TIME + ")?";
+    private static final Pattern RULE =
+            Pattern.compile(NAME + TIME + "(?:" + NAME + TIME + "?" + CHANGE + CHANGE + ")?");
+    private static final int START_GROUP = 3;
+    private static final int END_GROUP = 7;
+
+    /** In seconds east of Greenwich, as are all offsets here; the text counts to the west. */
+    private final int standardOffset;
+
+    /** None, or the start and the end of daylight saving time. */
+    private final List<YearlyChange> changes;
+
+    /**
+     * A change of the clocks in each year.
+     *
+     * @param week from 1; 5 is the last of the month
+     * @param time seconds after the day's midnight, on the clock before the change
+     */
+    private record YearlyChange(int month, int week, DayOfWeek day, int time, int offsetBefore, int offsetAfter) {
+        long epochSecondIn(int year) {
+            LocalDate date = LocalDate.of(year, month, 1)
+                    .with(TemporalAdjusters.dayOfWeekInMonth(week == LAST_WEEK ? -1 : week, day));
+            return date.toEpochDay() * DAY + time - offsetBefore;
+        }
+    }
+
+    /** An offset, and the second from which it holds. */
+    private record Period(long from, int offset) {}
+
+    private PosixTimeZone(int standardOffset, List<YearlyChange> changes) {
+        this.standardOffset = standardOffset;
+        this.changes = changes;
+    }
+
+    /**
+     * Reads a rule.
+     *
+     * @throws IllegalArgumentException when the text is none, with an example
+     */
+    public static PosixTimeZone parse(String rule) {
+        Matcher parts = RULE.matcher(rule);
+        if (rule.length() > MAX_LENGTH || !parts.matches()) {
+            throw new IllegalArgumentException("time_zone must be a POSIX TZ rule of at most " + MAX_LENGTH
+                    + " characters, such as UTC0 or CET-1CEST,M3.5.0,M10.5.0/3");
+        }
+        int standard = -seconds(parts.group(1), MAX_OFFSET_HOURS);
+        if (parts.group(START_GROUP) == null) {
+            return new PosixTimeZone(standard, List.of());
+        }
+        int daylight = parts.group(2) == null ? standard + HOUR : -seconds(parts.group(2), MAX_OFFSET_HOURS);
+        return new PosixTimeZone(
+                standard,
+                List.of(change(parts, START_GROUP, standard, daylight), change(parts, END_GROUP, daylight, standard)));
+    }
+
+    private static YearlyChange change(Matcher parts, int group, int offsetBefore, int offsetAfter) {
+        int month = Integer.parseInt(parts.group(group));
+        int week = Integer.parseInt(parts.group(group + 1));
+        DayOfWeek day = DayOfWeek.SUNDAY.plus(Integer.parseInt(parts.group(group + 2)));
+        String time = parts.group(group + 3);
+        return new YearlyChange(
+                month,
+                week,
+                day,
+                time == null ? DEFAULT_TIME : seconds(time, MAX_TIME_HOURS),
+                offsetBefore,
+                offsetAfter);
+    }
+
+    /** Reads {@code [+-]hours[:minutes[:seconds]]}. */
+    private static int seconds(String text, int maxHours) {
+        int seconds = 0;
+        int unit = HOUR;
+        for (String part : text.split(":", -1)) {
+            seconds += Math.abs(Integer.parseInt(part)) * unit;
+            unit /= 60;
+        }
+        if (seconds / HOUR > maxHours) {
+            throw new IllegalArgumentException("time_zone has " + text + " where at most " + maxHours + " hours fit");
+        }
+        return text.startsWith("-") ? -seconds : seconds;
+    }
+
+    /** The date that calendars in the zone show at an instant. */
+    public LocalDate dateOf(Instant instant) {
+        return dateOfLocalSecond(instant.getEpochSecond() + offsetAt(instant));
+    }
+
+    /** The first instant of a date. If the clocks skip its midnight, that is the instant at which they do. */
+    public Instant startOf(LocalDate date) {
+        long midnight = date.toEpochDay() * DAY;
+        int otherOffset = changes.isEmpty() ? standardOffset : changes.get(0).offsetAfter();
+        int ahead = Math.max(standardOffset, otherOffset);
+        int behind = Math.min(standardOffset, otherOffset);
+        if (periodAt(midnight - ahead).offset() == ahead) { // the earlier one, where midnight comes twice
+            return Instant.ofEpochSecond(midnight - ahead);
+        }
+        Period later = periodAt(midnight - behind);
+        return Instant.ofEpochSecond(later.offset() == behind ? midnight - behind : later.from());
+    }
+
+    /** How many seconds the clocks are ahead of UTC at an instant. */
+    int offsetAt(Instant instant) {
+        return periodAt(instant.getEpochSecond()).offset();
+    }
+
+    private Period periodAt(long epochSecond) {
+        Period latest = new Period(Long.MIN_VALUE, standardOffset);
+        int year = dateOfLocalSecond(epochSecond).getYear();
+        for (YearlyChange change : changes) {
+            // The time of a change can move it up to a week into the year before or after its own.
+            for (int near = year - 2; near <= year + 1; near++) {
+                long at = change.epochSecondIn(near);
+                if (at <= epochSecond && at > latest.from()) {
+                    latest = new Period(at, change.offsetAfter());
+                }
+            }
+        }
+        return latest;
+    }
+
+    private static LocalDate dateOfLocalSecond(long second) {
+        return LocalDate.ofEpochDay(Math.floorDiv(second, DAY));
+    }
+}

@@ -1,0 +1,186 @@
+package org.tallystick.model;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.regex.Pattern;
+
+/**
+ * An exact decimal number, such as a rate or a weight, with at most 20 digits before the point and 18 after it.
+ *
+ * <p>Unlike a {@link BigDecimal} it has no scale: 1.5 and 1.50 are one value, with one encoding and one text. Every
+ * operation has a bounded cost, and none rounds unless it is told how. A result with more than 20 digits before the point
+ * throws {@link ArithmeticException}, which makes a contract's call fail. Immutable.
+ */
+public final class Decimal implements Comparable<Decimal> {
+    /** The most digits after the point. */
+    public static final int MAX_PLACES = 18;
+
+    /** The most digits before the point; every {@code long} fits. */
+    public static final int MAX_WHOLE_DIGITS = 20;
+
+    /** The number 0. */
+    public static final Decimal ZERO = of(0);
+
+    /** The number 1. */
+    public static final Decimal ONE = of(1);
+
+    private static final Pattern TEXT = Pattern.compile("-?[0-9]{1,20}(\\.[0-9]{1,18})?");
+
+    /** Always has the scale {@link #MAX_PLACES}. */
+    private final BigDecimal value;
+
+    private Decimal(BigDecimal value) {
+        this.value = value.setScale(MAX_PLACES, RoundingMode.UNNECESSARY);
+    }
+
+    /** A whole number. */
+    public static Decimal of(long whole) {
+        return new Decimal(BigDecimal.valueOf(whole));
+    }
+
+    /**
+     * A number from its digits: {@code of(21, 2)} is 0.21.
+     *
+     * @param places how many of the digits stand after the point, from 0 to 18
+     */
+    public static Decimal of(long digits, int places) {
+        return new Decimal(BigDecimal.valueOf(digits, requirePlaces(places)));
+    }
+
+    /**
+     * The same number; for hosts, as contracts cannot use {@code BigDecimal}.
+     *
+     * @throws ArithmeticException when it has more than 20 digits before the point, or more than 18 after it that are not 0
+     */
+    public static Decimal of(BigDecimal number) {
+        if (number.signum() == 0) {
+            return ZERO;
+        }
+        // Checked before it is scaled, which would take long for 1e999999999 and for 1e-999999999.
+        long wholeDigits = (long) number.precision() - number.scale();
+        if (wholeDigits > MAX_WHOLE_DIGITS) {
+            throw new ArithmeticException("a decimal has at most 20 digits before the point, not " + wholeDigits);
+        } else if (number.scale() > MAX_PLACES && number.stripTrailingZeros().scale() > MAX_PLACES) {
+            throw new ArithmeticException("a decimal has at most 18 digits after the point; round it first");
+        }
+        return new Decimal(new BigDecimal(number.unscaledValue(), number.scale())); // it may be of a subclass
+    }
+
+    /**
+     * Reads a text such as {@code 0.21} or {@code -3}, without exponent or separators.
+     *
+     * @throws NumberFormatException for any other text
+     */
+    public static Decimal parse(String text) {
+        if (!TEXT.matcher(text).matches()) {
+            throw new NumberFormatException(
+                    "expected a decimal such as -12.5, with at most 20 digits before the point and 18 after it");
+        }
+        return new Decimal(new BigDecimal(text));
+    }
+
+    /** The exact sum. */
+    public Decimal plus(Decimal other) {
+        return of(value.add(other.value));
+    }
+
+    /** The exact difference. */
+    public Decimal minus(Decimal other) {
+        return of(value.subtract(other.value));
+    }
+
+    /** The exact product with a whole number. */
+    public Decimal times(long factor) {
+        return of(value.multiply(BigDecimal.valueOf(factor)));
+    }
+
+    /**
+     * The product, rounded once.
+     *
+     * @param places digits after the point, from 0 to 18
+     */
+    public Decimal times(Decimal factor, int places, RoundingMode rounding) {
+        return of(value.multiply(factor.value).setScale(requirePlaces(places), rounding));
+    }
+
+    /**
+     * The quotient, rounded once.
+     *
+     * @param places digits after the point, from 0 to 18
+     * @throws ArithmeticException when the divisor is 0
+     */
+    public Decimal dividedBy(Decimal divisor, int places, RoundingMode rounding) {
+        if (divisor.signum() == 0) {
+            throw new ArithmeticException(this + " is divided by 0");
+        }
+        return of(value.divide(divisor.value, requirePlaces(places), rounding));
+    }
+
+    /**
+     * The nearest number with fewer digits.
+     *
+     * @param places digits after the point, from 0 to 18
+     */
+    public Decimal rounded(int places, RoundingMode rounding) {
+        return of(value.setScale(requirePlaces(places), rounding));
+    }
+
+    /** The number with the other sign. */
+    public Decimal negated() {
+        return new Decimal(value.negate());
+    }
+
+    /** −1, 0 or 1, for a number below, at or above 0. */
+    public int signum() {
+        return value.signum();
+    }
+
+    /** How many digits the number needs after the point: 2 for 0.25, and 0 for 100. */
+    public int places() {
+        return toBigDecimal().scale();
+    }
+
+    /**
+     * The number, rounded to a whole one.
+     *
+     * @throws ArithmeticException when that does not fit a {@code long}
+     */
+    public long toLong(RoundingMode rounding) {
+        return value.setScale(0, rounding).longValueExact();
+    }
+
+    /** The same number, with the scale {@link #places}; for hosts, as contracts cannot use {@code BigDecimal}. */
+    public BigDecimal toBigDecimal() {
+        BigDecimal shortest = value.stripTrailingZeros();
+        return shortest.scale() < 0 ? shortest.setScale(0, RoundingMode.UNNECESSARY) : shortest;
+    }
+
+    private static int requirePlaces(int places) {
+        if (places < 0 || places > MAX_PLACES) {
+            throw new IllegalArgumentException("a decimal has 0 to 18 digits after the point, not " + places);
+        }
+        return places;
+    }
+
+    @Override
+    public int compareTo(Decimal other) {
+        return value.compareTo(other.value);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Decimal decimal && compareTo(decimal) == 0;
+    }
+
+    /** That of the text, so it is the same on every JDK. */
+    @Override
+    public int hashCode() {
+        return toString().hashCode();
+    }
+
+    /** The shortest text that {@link #parse} reads. */
+    @Override
+    public String toString() {
+        return toBigDecimal().toPlainString();
+    }
+}
