@@ -19,6 +19,7 @@ module org.tallystick.core {
     exports org.tallystick.contract.access;
     exports org.tallystick.contract.accounts;
     exports org.tallystick.contract.attachments;
+    exports org.tallystick.contract.batch;
     exports org.tallystick.contract.governance;
     exports org.tallystick.contract.members;
     exports org.tallystick.contract.registry;

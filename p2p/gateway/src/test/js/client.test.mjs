@@ -15,7 +15,7 @@ const SUCCESS = { status: 'SUCCEEDED', receipt: { height: '9' } };
 /** @type {Record<string, object>} */
 const FIXED_ANSWERS = {
   '/v1/genesis': { encoded: VECTORS.genesis },
-  '/v1/contracts': { contracts: [builtInSchema('token-1.json')] },
+  '/v1/contracts': { contracts: [builtInSchema('batch-1.json'), builtInSchema('token-1.json')] },
   [`/v1/accounts/${KEY_A.account}/lanes/0`]: { lane: 0, sequence: '0', resourceLimit: '1', validUntil: '2999-01-01' },
 };
 
@@ -90,6 +90,17 @@ test('a call is sent again as it was signed, until it is final', async (context)
   assert.equal((await client.call('token', 'Issue', ISSUE)).status, 'SUCCEEDED');
   assert.equal(requests.length, 3);
   assert.equal(new Set(requests.map(({ body }) => body)).size, 1);
+});
+
+test('several calls are signed as one transaction, and a revert names its place', async (context) => {
+  const receipt = { height: '9', revert: { contract: 'token', name: 'AssetExists' }, revertedPart: 1 };
+  const { client, requests } = await clientWith(context, Response.json({ status: 'REVERTED', receipt }));
+  const issue = { contract: 'token', name: 'Issue', value: { ...ISSUE, amount: 'unlimited' } };
+  await assert.rejects(client.callAll([issue, issue]), { reason: 'AssetExists', revertedPart: 1 });
+  const encodedIssue = `${Buffer.from('Issue\0EUR\0').toString('hex')}${KEY_B.account}7fffffffffffffff`;
+  assert.equal(String(requests[0].body).split(encodedIssue).length - 1, 2);
+  await assert.rejects(client.callAll([]), { reason: 'MALFORMED' });
+  await assert.rejects(client.callAll(Array(33).fill(issue)), { reason: 'MALFORMED' });
 });
 
 test('a rejection is certain at the first attempt, and indeterminate after it', async (context) => {

@@ -71,7 +71,7 @@ test('a quantity has its unit, and loses no digit', () => {
   assert.equal(quantity({ type: 'long', unit: 'kg/1000' }, '-1500'), '-1.500 kg');
   assert.equal(quantity({ type: 'amount' }, '1000'), '1,000');
   assert.equal(quantity({ type: 'int' }, 2026), '2026');
-  assert.equal(quantity({ type: 'amount' }, '9223372036854775807'), 'unlimited');
+  assert.equal(quantity({ type: 'amount' }, '9223372036854775807'), 'no limit');
 });
 
 test('lengths of time and sizes have the unit that suits them', () => {

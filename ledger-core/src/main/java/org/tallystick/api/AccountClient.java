@@ -1,8 +1,10 @@
 package org.tallystick.api;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -24,6 +26,19 @@ public interface AccountClient {
 
     /** Calls the contract that a record belongs to; see {@link #call(ContractId, Bytes, Duration)}. */
     <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor);
+
+    /** Makes several calls in one transaction, with a validity of 60 seconds; see {@link #callAll(List, Duration)}. */
+    CompletableFuture<CallResult<BatchContract.Answers>> callAll(Call<?>... calls);
+
+    /**
+     * Makes several calls in one transaction, all or none. They run in order, and each sees the changes of those before it.
+     * Their attachments are deposited first. If one reverts, {@link RevertedException#call()} gives its place.
+     *
+     * @param calls 1 to {@link BatchContract#MAX_CALLS}, of any contracts
+     * @param validFor as for {@link #call(ContractId, Bytes, Duration)}
+     * @throws IllegalArgumentException when there are too many, or one needs a transaction of its own
+     */
+    CompletableFuture<CallResult<BatchContract.Answers>> callAll(List<? extends Call<?>> calls, Duration validFor);
 
     /** Calls a contract, with a validity of 60 seconds. */
     CompletableFuture<SubmitResult> call(ContractId contract, Bytes call);

@@ -9,6 +9,8 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
@@ -22,10 +24,15 @@ import org.tallystick.model.Receipt;
  */
 public final class CallResult<R> {
     private final SubmitResult submitted;
-    private final Call<R> call;
+    private final Call<?> call;
     private final ContractCodec codec;
+    private final AnswerReader<R> answerReader;
     /** The codecs of other contracts and versions, which may have reverted the call or emitted events. */
     private final Function<ContractId, Optional<ContractCodec>> others;
+
+    private interface AnswerReader<R> {
+        R read(ContractCodec codec, Bytes result) throws MalformedException;
+    }
 
     /**
      * Interprets the result of a transaction. {@link AccountClient} does this for the calls that it sends.
@@ -35,10 +42,31 @@ public final class CallResult<R> {
      * @throws IllegalArgumentException when the ledger lists no contract with the call
      */
     public CallResult(SubmitResult submitted, Call<R> call, LedgerState state) {
+        this(submitted, call, state, (codec, result) -> codec.answer(call, result));
+    }
+
+    private CallResult(SubmitResult submitted, Call<?> call, LedgerState state, AnswerReader<R> answerReader) {
+        this.answerReader = answerReader;
         this.submitted = Objects.requireNonNull(submitted, "submitted");
         this.call = call;
         this.codec = state.codec(call.getClass());
         this.others = state::codec;
+    }
+
+    /**
+     * Interprets the result of a transaction with several calls, as {@link AccountClient#callAll} does.
+     *
+     * @param calls what its batch carried, in order
+     * @param state of the ledger to which it was submitted
+     */
+    public static CallResult<BatchContract.Answers> ofAll(
+            SubmitResult submitted, List<? extends Call<?>> calls, LedgerState state) {
+        List<Call<?>> all = List.copyOf(calls);
+        return new CallResult<>(
+                submitted,
+                BatchContract.Batch.of(all, state::codec),
+                state,
+                (codec, result) -> new BatchContract.Answers(all, state::codec, result));
     }
 
     /** Whether the call is final, and with which receipt. */
@@ -46,8 +74,8 @@ public final class CallResult<R> {
         return submitted;
     }
 
-    /** The call. */
-    public Call<R> call() {
+    /** The call; for several calls their {@link BatchContract.Batch}. */
+    public Call<?> call() {
         return call;
     }
 
@@ -63,7 +91,7 @@ public final class CallResult<R> {
                     && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
                 throw RevertedException.of(reverted, codec, others);
             }
-            return codec.answer(call, submitted.resultOrThrow());
+            return answerReader.read(codec, submitted.resultOrThrow());
         } catch (MalformedException e) {
             throw new LedgerException("the answer to " + call + " cannot be read: " + e.getMessage(), e);
         }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.attachments.AttachmentRecords;
@@ -19,6 +20,7 @@ import org.tallystick.internal.attachment.HolderOptions;
 import org.tallystick.internal.attachment.HolderSetup;
 import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.lifecycle.HostEnvironment;
+import org.tallystick.internal.node.DueCallKeeper;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.runtime.OwnThread;
@@ -40,6 +42,8 @@ import org.tallystick.spi.transport.Transport;
  * or the class path by itself. Not safe for use by several threads.
  */
 public final class LedgerBuilder {
+    private static final Duration KEEPER_PAUSE = Duration.ofSeconds(2);
+
     private final List<Contract<?>> contracts = new ArrayList<>();
     private final List<Signer> furtherKeys = new ArrayList<>();
     private final List<LedgerService> services = new ArrayList<>();
@@ -48,6 +52,7 @@ public final class LedgerBuilder {
     private final Set<String> holdsFor = new HashSet<>();
     private final Set<String> declaredLosses = new HashSet<>();
     private Duration auditInterval = Duration.ofDays(1);
+    private Optional<Function<Ledger, AccountClient>> keeperAccount = Optional.empty();
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
@@ -200,6 +205,18 @@ public final class LedgerBuilder {
         return this;
     }
 
+    /**
+     * Lets the node make the due calls of all contracts in force, and carry out delayed proposals; see {@link Keeper}. It
+     * needs no contract's classes. The account pays for the calls, but is not their sender.
+     *
+     * @param account gives the account that signs, as in {@code ledger -> ledger.account(key)}; asked when the first call is
+     *     due, and may block. What it throws becomes a warning in the node's health.
+     */
+    public LedgerBuilder keeper(Function<Ledger, AccountClient> account) {
+        keeperAccount = Optional.of(account);
+        return this;
+    }
+
     /** The implementation that verifies signatures and signs votes. Without this call: {@link SignatureProvider#AUTO}. */
     public LedgerBuilder signatures(SignatureProvider value) {
         signatures = Objects.requireNonNull(value, "signatures");
@@ -284,6 +301,8 @@ public final class LedgerBuilder {
         require(transport, "transport");
         require(engine, "engine");
 
+        List<LedgerService> allServices = new ArrayList<>(services);
+        keeperAccount.ifPresent(account -> allServices.add(new DueCallKeeper(account, KEEPER_PAUSE)));
         Ledger ledger = HostEnvironment.open(() -> OwnThread.call(
                 "open",
                 () -> NodeSupervisor.open(
@@ -301,7 +320,7 @@ public final class LedgerBuilder {
                         retention,
                         List.copyOf(onStoreDamage),
                         onHealthChange,
-                        List.copyOf(services),
+                        allServices,
                         attachments.map(Supplier::get),
                         true)));
         recoveries.forEach(ledger.governance()::acceptRecovery);

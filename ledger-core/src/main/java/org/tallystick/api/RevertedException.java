@@ -2,6 +2,7 @@ package org.tallystick.api;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.tallystick.codec.MalformedException;
@@ -19,14 +20,16 @@ public final class RevertedException extends LedgerException {
     private final String code;
     private final transient Reason reason;
     private final transient UnaryOperator<String> text; // by language
+    private final transient OptionalInt call;
 
     /** With the contract's code and a message. */
     public RevertedException(String code, String message) {
-        this(code, null, language -> "the contract reverted with " + code + ": " + message);
+        this(code, null, language -> "the contract reverted with " + code + ": " + message, OptionalInt.empty());
     }
 
-    private RevertedException(String code, Reason reason, UnaryOperator<String> text) {
-        super(text.apply("en"));
+    private RevertedException(String code, Reason reason, UnaryOperator<String> text, OptionalInt call) {
+        super((call.isPresent() ? "call " + (call.getAsInt() + 1) + ": " : "") + text.apply("en"));
+        this.call = call;
         this.code = code;
         this.reason = reason;
         this.text = text;
@@ -35,19 +38,32 @@ public final class RevertedException extends LedgerException {
     /** Of a contract with records. */
     static RevertedException of(
             Outcome.Reverted reverted, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
+        return read(reverted, own, others).inCall(reverted.call());
+    }
+
+    RevertedException inCall(OptionalInt place) {
+        return new RevertedException(code, reason, text, place);
+    }
+
+    private static RevertedException read(
+            Outcome.Reverted reverted, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
         ContractCodec called = CallResult.knowing(reverted.contract(), reverted.code(), own, others)
                 .orElse(null);
         if (called == null) {
             return new RevertedException(reverted.code(), "contract " + reverted.contract() + ", which was asked");
         }
         try {
-            return new RevertedException(reverted.code(), called.reason(reverted), language -> {
-                try {
-                    return called.schema().describe(reverted, language);
-                } catch (MalformedException e) {
-                    return reverted.code();
-                }
-            });
+            return new RevertedException(
+                    reverted.code(),
+                    called.reason(reverted),
+                    language -> {
+                        try {
+                            return called.schema().describe(reverted, language);
+                        } catch (MalformedException e) {
+                            return reverted.code();
+                        }
+                    },
+                    OptionalInt.empty());
         } catch (MalformedException e) {
             return new RevertedException(
                     reverted.code(), "values " + reverted.values().toHex());
@@ -57,6 +73,11 @@ public final class RevertedException extends LedgerException {
     /** The contract's own code, or the name of an {@link org.tallystick.model.Outcome.Cause}. */
     public String code() {
         return code;
+    }
+
+    /** For several calls in one transaction, the place of the one that reverted, from 0. The message counts from 1. */
+    public OptionalInt call() {
+        return call == null ? OptionalInt.empty() : call;
     }
 
     /** The record with which the contract reverted, if it is one that this application has. */

@@ -41,7 +41,8 @@ public sealed interface SubmitResult {
         }
         throw outcome instanceof Outcome.Reverted reverted
                 ? new RevertedException(
-                        reverted.code(), "values " + reverted.values().toHex())
+                                reverted.code(), "values " + reverted.values().toHex())
+                        .inCall(reverted.call())
                 : new RevertedException(((Outcome.Failed) outcome).cause().name(), "the execution failed");
     }
 

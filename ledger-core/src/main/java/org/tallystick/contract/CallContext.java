@@ -27,7 +27,17 @@ public interface CallContext extends StateReader {
     /** The account that sent the call; its signatures have been verified. */
     AccountId sender();
 
-    /** The transaction that is executed. */
+    /**
+     * The organisation that has admitted the sender. Costs up to three reads.
+     *
+     * @return empty on an open network, which has no organisations, and for the two senders without keys: the governors'
+     *     common account and the keeper of calls that are due. Present for every other sender that an author's contract sees.
+     */
+    default Optional<String> organisation() {
+        return membership(sender()).organisation();
+    }
+
+    /** The transaction that is executed. All calls of a batch or of a proposal share it, so it is no id for one call. */
     Hash transactionId();
 
     /** The height of the block. */

@@ -25,6 +25,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.TransactionSignature;
@@ -98,7 +99,9 @@ public final class ContractCodec {
         List<Operation> operations = new ArrayList<>();
         for (Class<?> type : sorted(requests.stream())) {
             types.add(type);
-            RecordType record = recordOfAtMost(type, maxBytes);
+            // A batch holds calls that have this bound each; the size of a transaction bounds their sum.
+            boolean isBatch = id.equals(Genesis.BATCH_CONTRACT);
+            RecordType record = isBatch ? classes.record(type, true) : recordOfAtMost(type, maxBytes);
             FieldType answer = classes.argument(type, kind);
             answers.put(type, codec(answer, type.getSimpleName() + "'s answer"));
             operations.add(new Operation(record, answer));

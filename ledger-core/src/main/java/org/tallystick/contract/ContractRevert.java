@@ -1,6 +1,7 @@
 package org.tallystick.contract;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.SafeText;
@@ -16,18 +17,21 @@ public final class ContractRevert extends Exception {
     private final transient Reason reason;
     private final transient Bytes values;
     private final transient ContractId contract;
+    private final transient OptionalInt call;
 
-    private ContractRevert(String code, String message, Reason reason, Bytes values, ContractId contract) {
+    private ContractRevert(
+            String code, String message, Reason reason, Bytes values, ContractId contract, OptionalInt call) {
         super(SafeText.line(message), null, false, false);
         this.code = code;
         this.reason = reason;
         this.values = values;
         this.contract = contract;
+        this.call = call;
     }
 
     /** Reverts the call with a record of a {@link RecordContract}. */
     public ContractRevert(Reason reason) {
-        this(reason.getClass().getSimpleName(), reason.toString(), reason, Bytes.EMPTY, null);
+        this(reason.getClass().getSimpleName(), reason.toString(), reason, Bytes.EMPTY, null, OptionalInt.empty());
     }
 
     /**
@@ -37,7 +41,7 @@ public final class ContractRevert extends Exception {
      * @param message for people, on this node only
      */
     public ContractRevert(String code, String message) {
-        this(code, message, null, Bytes.EMPTY, null);
+        this(code, message, null, Bytes.EMPTY, null, OptionalInt.empty());
     }
 
     /** The code for programs: the name of the reason's record. */
@@ -65,8 +69,18 @@ public final class ContractRevert extends Exception {
         return contract == null ? encoded(other, values) : this;
     }
 
+    /** In a batch, the place of the call that reverted, from 0. */
+    public OptionalInt call() {
+        return call;
+    }
+
+    /** The same for the call at a place in a batch. Has no effect on a receipt when another contract throws it. */
+    public ContractRevert inCall(int place) {
+        return new ContractRevert(code, getMessage(), reason, values, contract, OptionalInt.of(place));
+    }
+
     /** The same, as it leaves a contract. */
     ContractRevert encoded(ContractId from, Bytes encodedValues) {
-        return new ContractRevert(code, getMessage(), reason, encodedValues, from);
+        return new ContractRevert(code, getMessage(), reason, encodedValues, from, call);
     }
 }

@@ -12,6 +12,9 @@ public record Amount(long units) implements Comparable<Amount> {
     /** Nothing. */
     public static final Amount ZERO = new Amount(0);
 
+    /** The greatest amount. As a limit, such as that of a role, it means that there is none; people read "no limit". */
+    public static final Amount UNLIMITED = new Amount(Long.MAX_VALUE);
+
     private static final BigDecimal MAX_UNITS = BigDecimal.valueOf(Long.MAX_VALUE);
 
     /** Thrown instead of an amount below 0 or above 2⁶³ − 1. In a contract it reverts the call. */
@@ -139,6 +142,11 @@ public record Amount(long units) implements Comparable<Amount> {
     /** Whether this is nothing. */
     public boolean isZero() {
         return units == 0;
+    }
+
+    /** Whether this is {@link #UNLIMITED}. */
+    public boolean isUnlimited() {
+        return units == Long.MAX_VALUE;
     }
 
     @Override

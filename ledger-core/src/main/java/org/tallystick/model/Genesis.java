@@ -45,6 +45,9 @@ public record Genesis(
     /** The contract of a ledger on which only admitted accounts write. */
     public static final ContractId MEMBERS_CONTRACT = new ContractId("members");
 
+    /** The contract for several calls in one transaction. Every ledger has it, so no genesis lists it. */
+    public static final ContractId BATCH_CONTRACT = new ContractId("batch");
+
     /** The most nodes of a ledger with the contract {@code members}, the validators' included. */
     public static final int MAX_MEMBER_NODES = 1_000;
 
@@ -99,6 +102,9 @@ public record Genesis(
         requireUnique(nodes, "nodes");
         requireUnique(contracts.stream().map(ContractRef::id).toList(), "contracts");
         requireUnique(accounts.stream().map(GenesisAccount::id).toList(), "accounts");
+        if (contracts.stream().anyMatch(contract -> contract.id().equals(BATCH_CONTRACT))) {
+            throw new IllegalArgumentException("every ledger has the contract batch; list none of this name");
+        }
         boolean listed = contracts.stream().anyMatch(contract -> contract.id().equals(GOVERNANCE_CONTRACT));
         if (listed != governance.isPresent()) {
             throw new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package org.tallystick.model;
 
 import java.util.Objects;
+import java.util.OptionalInt;
 import org.tallystick.internal.text.TextBounds;
 
 /** The outcome of an executed transaction. Its sequence number is used up in every case. */
@@ -24,9 +25,18 @@ public sealed interface Outcome {
      * @param contract the one that reverted: the one that was called, or one that it queried
      * @param code stable and for programs, 1 to {@link #MAX_CODE} printable characters of ASCII
      * @param values encoded as the contract's schema says for the reason with this code, at most {@link #MAX_VALUES} bytes
+     * @param call in a batch, the place of the call that reverted, from 0 to 255; else empty
      */
-    record Reverted(ContractId contract, String code, Bytes values) implements Outcome {
+    record Reverted(ContractId contract, String code, Bytes values, OptionalInt call) implements Outcome {
+        /** Of a transaction that is no batch. */
+        public Reverted(ContractId contract, String code, Bytes values) {
+            this(contract, code, values, OptionalInt.empty());
+        }
+
         public Reverted {
+            if (call.orElse(0) < 0 || call.orElse(0) > 255) {
+                throw new IllegalArgumentException("the place of a call is 0 to 255, not " + call.getAsInt());
+            }
             Objects.requireNonNull(contract, "contract");
             TextBounds.requireAscii(code, MAX_CODE, "a revert's code");
             if (values.size() > MAX_VALUES) {

@@ -1,5 +1,6 @@
 package org.tallystick.proof;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
@@ -8,9 +9,11 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
+import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 
 /** The result of verifying a proof. */
@@ -39,20 +42,32 @@ public sealed interface VerificationResult {
         }
 
         /**
-         * The call of a contract that is proven to have succeeded. Empty when the proof is about something else, when the
+         * The first of {@link #calls} that is proven to have succeeded. Empty when the proof is about something else, when the
          * call reverted or failed, and when the proof leaves its receipt out; {@link Proof#claims} has such calls.
          */
         public Optional<Call<?>> call(RecordContract contract) throws MalformedException {
+            return calls(contract).stream().findFirst();
+        }
+
+        /** All calls of a contract that are proven to have succeeded, in order; a batch can have several. */
+        public List<Call<?>> calls(RecordContract contract) throws MalformedException {
+            List<Call<?>> calls = new ArrayList<>();
             for (Claim claim : proof.claims()) {
                 if (claim instanceof Claim.Included included
-                        && included.transaction().body().contract().equals(contract.id())
                         && hasSucceeded(
                                 TransactionCodec.id(included.transaction().body()))) {
-                    return Optional.of(
-                            contract.codec().call(included.transaction().body().call()));
+                    Transaction body = included.transaction().body();
+                    if (body.contract().equals(contract.id())) {
+                        calls.add(contract.codec().call(body.call()));
+                    }
+                    for (BatchContract.Part part : BatchContract.partsOf(body)) {
+                        if (part.contract().equals(contract.id().name())) {
+                            calls.add(contract.codec().call(part.call()));
+                        }
+                    }
                 }
             }
-            return Optional.empty();
+            return calls;
         }
 
         private boolean hasSucceeded(Hash transaction) {

@@ -209,7 +209,7 @@ public record ContractSchema(
     public String describe(RecordValue value, String language) {
         Optional<String> label = label(value.type().name(), language);
         if (label.isEmpty()) {
-            return value.toString();
+            return RecordValue.show(value, language);
         }
         return SafeText.line(PLACEHOLDER.matcher(label.get()).replaceAll(placeholder -> {
             String text = shown(value, placeholder.group(2), language);
@@ -236,8 +236,8 @@ public record ContractSchema(
 
     private String shownValue(FieldType type, Object value, String language) {
         String text = value instanceof Optional<?> maybe
-                ? maybe.map(RecordValue::show).orElse("-")
-                : RecordValue.show(value);
+                ? maybe.map(present -> RecordValue.show(present, language)).orElse("-")
+                : RecordValue.show(value, language);
         if (type instanceof FieldType.Choice choice) {
             return label(choice.name() + "." + text, language).orElse(text);
         }

@@ -7,6 +7,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.internal.schema.TimeFields;
+import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
 
 /**
@@ -34,15 +35,24 @@ public record RecordValue(RecordType type, List<Object> values) {
     /**
      * Any value of a record as one line for people. A text of more than a plain word is {@linkplain SafeText#quote quoted},
      * so that it can pass neither for further fields nor for the sentence around it. An {@code Optional} shows as its
-     * value, or as {@code (none)}.
+     * value, or as {@code (none)}. The greatest {@code long} or {@code Amount} shows as {@code no limit}.
      */
     public static String show(Object value) {
-        if (value instanceof String text) {
+        return show(value, "en");
+    }
+
+    /** As {@link #show(Object)}, for a reader of a language such as {@code nl}. */
+    public static String show(Object value, String language) {
+        if (Amount.UNLIMITED.equals(value) || (value instanceof Long number && number == Long.MAX_VALUE)) {
+            return language.equals("nl") ? "geen limiet" : "no limit";
+        } else if (value instanceof RecordValue record) {
+            return record.toString(language);
+        } else if (value instanceof String text) {
             return PLAIN_WORD.matcher(text).matches() ? text : SafeText.quote(text);
         } else if (value instanceof List<?> items) {
-            return items.stream().map(RecordValue::show).collect(Collectors.joining(", ", "[", "]"));
+            return items.stream().map(item -> show(item, language)).collect(Collectors.joining(", ", "[", "]"));
         } else if (value instanceof Optional<?> maybe) {
-            return maybe.map(RecordValue::show).orElse(ABSENT);
+            return maybe.map(present -> show(present, language)).orElse(ABSENT);
         } else if (value instanceof Duration duration) {
             return TimeFields.text(duration);
         }
@@ -52,9 +62,13 @@ public record RecordValue(RecordType type, List<Object> values) {
     /** Name and fields, as a Java record is written; each value as by {@link #show}. */
     @Override
     public String toString() {
+        return toString("en");
+    }
+
+    private String toString(String language) {
         StringJoiner all = new StringJoiner(", ", type.name() + "[", "]");
         for (int i = 0; i < values.size(); i++) {
-            all.add(type.fields().get(i).name() + "=" + show(values.get(i)));
+            all.add(type.fields().get(i).name() + "=" + show(values.get(i), language));
         }
         return all.toString();
     }

@@ -24,6 +24,9 @@ public final class ValueJson {
     /** The member that names the record where several are possible. */
     public static final String TYPE = "_type";
 
+    /** May be given for the greatest {@code long} or {@code Amount}, which stands for no limit. Never written. */
+    public static final String UNLIMITED = "unlimited";
+
     /** The first time that is written as a date; earlier ones are written as milliseconds. */
     public static final Instant MIN_DATE = Instant.parse("0001-01-01T00:00:00Z");
 
@@ -88,9 +91,9 @@ public final class ValueJson {
         }
         try {
             return switch (basic) {
-                case LONG -> Long.valueOf(text);
+                case LONG -> parseLong(text);
                 case INT -> Integer.valueOf(text);
-                case AMOUNT -> Amount.of(Long.parseLong(text));
+                case AMOUNT -> Amount.of(parseLong(text));
                 case INSTANT -> parseInstant(text);
                 case DATE -> TimeFields.parseDate(text);
                 case MONTH -> TimeFields.parseMonth(text);
@@ -116,6 +119,10 @@ public final class ValueJson {
             case DECIMAL -> "a decimal such as -12.5, with at most 20 digits before the point and 18 after it";
             default -> "a value of the type " + type;
         };
+    }
+
+    private static long parseLong(String text) {
+        return text.equals(UNLIMITED) ? Long.MAX_VALUE : Long.parseLong(text);
     }
 
     /** A date with its time, which has colons, or else milliseconds since 1970. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
@@ -164,6 +165,8 @@ class GoldenFormatsTest {
         for (int i = 0; i < all.size(); i++) {
             actual.put("receipt." + names.get(i), ReceiptCodec.encode(all.get(i)));
         }
+        Outcome inBatch = new Outcome.Reverted(TokenContract.ID, "AmountBelowZero", refused, OptionalInt.of(2));
+        actual.put("receipt.reverted-in-batch", ReceiptCodec.encode(new Receipt(id, 7, 0, inBatch, 80, List.of())));
         actual.put("receipts", EncodedReceipts.of(all).bytes());
         actual.put("receipts.root", ReceiptCodec.receiptRoot(all).toBytes());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.testkit.ReleasedSchemas;
@@ -17,5 +18,7 @@ class BuiltInSchemasTest {
         for (RecordContract contract : BuiltInContracts.with(new GovernanceContract())) {
             assertThatCode(() -> ReleasedSchemas.check(contract, RELEASED)).doesNotThrowAnyException();
         }
+        assertThatCode(() -> ReleasedSchemas.check(new BatchContract(), RELEASED))
+                .doesNotThrowAnyException();
     }
 }

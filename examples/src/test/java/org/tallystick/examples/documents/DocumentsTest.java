@@ -26,6 +26,7 @@ class DocumentsTest {
             "start/quickstart.md",
             "start/look.md",
             "start/attachments.md",
+            "start/several-calls.md",
             "start/sql.md",
             "start/writing-a-contract.md",
             "start/test-with-several-nodes.md",

@@ -29,6 +29,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.quickstart.Guestbook;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
@@ -83,6 +84,13 @@ abstract class Snippets {
 
     void requireRole(CallContext context, Amount amount) throws ContractRevert {
         context.requireRole("payer", "delft/sport", amount);
+    }
+
+    long severalCalls(AccountClient account, Hash asset, AccountId shop) throws Exception {
+        TokenContract.Transfer pay = new TokenContract.Transfer(asset, shop, Amount.of(30), Bytes.EMPTY);
+        Guestbook.Write write = new Guestbook.Write("Paid");
+        long number = account.callAll(pay, write).get().resultOrThrow().of(write);
+        return number;
     }
 
     void schemas() throws Exception {

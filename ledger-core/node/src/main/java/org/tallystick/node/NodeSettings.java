@@ -309,6 +309,9 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         if (!text(Setting.CHECKPOINT).isEmpty()) {
             node.checkpoint(checkpoint());
         }
+        if (flag(Setting.KEEPER)) {
+            node.keeper(this::client);
+        }
         each(Setting.HOLD_FOR, node::holdFor);
         each(Setting.DECLARE_LOSS, node::declareLoss);
         read(Setting.AUDIT_HOURS, hours -> node.auditEvery(Duration.ofHours(Integer.parseInt(hours))));

@@ -20,6 +20,9 @@ public enum Setting {
     HOLD_FOR("", "Other organisations whose attachments this node consents to hold, or * for all"),
     AUDIT_HOURS("24", "The hours between two audits of the attachments and their other copies"),
     DECLARE_LOSS("", "The code of a store that is gone for good, from the message of a refused start"),
+    KEEPER(
+            "true",
+            "Whether the account makes the calls of all contracts that are due, and carries out delayed proposals"),
     PROJECTION("true", "Whether to write tables and events into the database"),
     CONTRACTS("contracts", "The directory with the jars of contracts"),
     DATABASE_URL("", "jdbc:postgresql://HOST/DATABASE?user=USER; H2 in the directory if empty"),

@@ -48,9 +48,6 @@ public final class AccessContract extends RecordContract {
     /** The scope that covers all others. */
     public static final String EVERYWHERE = "";
 
-    /** An amount that covers all others. */
-    public static final Amount ANY_AMOUNT = Amount.of(Long.MAX_VALUE);
-
     /** How many holders one answer lists. */
     public static final int MAX_HOLDERS = 100;
 
@@ -77,11 +74,11 @@ public final class AccessContract extends RecordContract {
      * How far a role goes.
      *
      * @param until when it ends, by the clock of blocks; empty for never
-     * @param upTo the largest amount that it covers at once
+     * @param upTo the largest amount that it covers at once; {@link Amount#UNLIMITED} for any
      */
     public record Terms(Optional<Instant> until, Amount upTo) {
         /** Without an end, for any amount. */
-        public static final Terms UNLIMITED = new Terms(Optional.empty(), ANY_AMOUNT);
+        public static final Terms UNLIMITED = new Terms(Optional.empty(), Amount.UNLIMITED);
 
         boolean cover(Amount amount, Instant now) {
             boolean hasEnded = until.isPresent() && !now.isBefore(until.get());
@@ -93,11 +90,11 @@ public final class AccessContract extends RecordContract {
     @Label(
             in = "en",
             value =
-                    "Grant {holder.account} the role {holder.role} in \"{holder.scope}\"; limit {terms.upTo}, end {terms.until}.")
+                    "Grant {holder.account} the role {holder.role} in \"{holder.scope}\"; maximum: {terms.upTo}, end: {terms.until}.")
     @Label(
             in = "nl",
             value =
-                    "Geef {holder.account} de rol {holder.role} in \"{holder.scope}\"; limiet {terms.upTo}, einde {terms.until}.")
+                    "Geef {holder.account} de rol {holder.role} in \"{holder.scope}\"; maximum: {terms.upTo}, einde: {terms.until}.")
     public record Grant(Holder holder, Terms terms) implements Call<Void> {
         /** Rejects a stopper that could stop nothing. */
         public Grant {
@@ -111,11 +108,11 @@ public final class AccessContract extends RecordContract {
     @Label(
             in = "en",
             value =
-                    "Grant the guest {holder.account} the role {holder.role} in \"{holder.scope}\"; limit {terms.upTo}, end {terms.until}.")
+                    "Grant the guest {holder.account} the role {holder.role} in \"{holder.scope}\"; maximum: {terms.upTo}, end: {terms.until}.")
     @Label(
             in = "nl",
             value =
-                    "Geef de gast {holder.account} de rol {holder.role} in \"{holder.scope}\"; limiet {terms.upTo}, einde {terms.until}.")
+                    "Geef de gast {holder.account} de rol {holder.role} in \"{holder.scope}\"; maximum: {terms.upTo}, einde: {terms.until}.")
     public record GrantToGuest(Holder holder, Terms terms) implements Call<Void> {}
 
     /** Takes a role from an account. The sender must have the admin role there. */

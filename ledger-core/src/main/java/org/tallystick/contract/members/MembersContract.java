@@ -18,6 +18,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory.Organisation;
 import org.tallystick.internal.contract.SystemContext;
@@ -87,6 +88,8 @@ public final class MembersContract extends QuotaRecords {
         public AdmitAccount {
             if (account.equals(GovernanceContract.ACCOUNT)) {
                 throw new IllegalArgumentException("the governors' common account belongs to no organisation");
+            } else if (account.equals(BatchContract.KEEPER)) {
+                throw new IllegalArgumentException("the sender of calls that are due belongs to no organisation");
             }
         }
     }

@@ -46,7 +46,7 @@ public final class RegistryContract extends RecordContract {
     private static final int MAX_WITHDRAWALS = 2;
 
     /** Nodes read the state of these themselves, so they change only with the protocol. */
-    private static final List<String> FROM_GENESIS = List.of("governance", "members", "registry");
+    private static final List<String> FROM_GENESIS = List.of("batch", "governance", "members", "registry");
 
     /** A ledger may add these later, but then they too change only with the protocol. */
     private static final List<String> ADDED_ONCE = List.of("access", "accounts", "attachments");

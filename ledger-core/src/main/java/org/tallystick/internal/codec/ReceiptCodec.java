@@ -1,6 +1,7 @@
 package org.tallystick.internal.codec;
 
 import java.util.List;
+import java.util.OptionalInt;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -27,6 +28,7 @@ public final class ReceiptCodec {
     private static final int SUCCEEDED = 1;
     private static final int REFUSED = 2;
     private static final int FAILED = 3;
+    private static final int REFUSED_IN_BATCH = 4;
     private static final int MAX_NAME = 64;
 
     private ReceiptCodec() {}
@@ -73,10 +75,11 @@ public final class ReceiptCodec {
         if (outcome instanceof Outcome.Succeeded succeeded) {
             out.u8(SUCCEEDED).bytes16(succeeded.result());
         } else if (outcome instanceof Outcome.Reverted rejected) {
-            out.u8(REFUSED)
+            out.u8(rejected.call().isPresent() ? REFUSED_IN_BATCH : REFUSED)
                     .text(rejected.contract().name())
                     .text(rejected.code())
                     .bytes16(rejected.values());
+            rejected.call().ifPresent(out::u8);
         } else if (outcome instanceof Outcome.Failed failed) {
             out.u8(FAILED).u8(tag(failed.cause()));
         } else {
@@ -101,13 +104,14 @@ public final class ReceiptCodec {
         int tag = in.u8("outcome");
         return switch (tag) {
             case SUCCEEDED -> new Outcome.Succeeded(in.bytes16("result", Outcome.MAX_RESULT));
-            case REFUSED ->
+            case REFUSED, REFUSED_IN_BATCH ->
                 new Outcome.Reverted(
                         new ContractId(in.text("contract that reverted", MAX_NAME)),
                         in.text("revert code", Outcome.MAX_CODE),
-                        in.bytes16("revert values", Outcome.MAX_VALUES));
+                        in.bytes16("revert values", Outcome.MAX_VALUES),
+                        tag == REFUSED ? OptionalInt.empty() : OptionalInt.of(in.u8("call that reverted")));
             case FAILED -> new Outcome.Failed(cause(in.u8("cause of failure")));
-            default -> throw new MalformedException("outcome " + tag + " is not known; 1, 2 and 3 are");
+            default -> throw new MalformedException("outcome " + tag + " is not known; 1 to 4 are");
         };
     }
 

@@ -6,6 +6,8 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerConfig;
 
 /** What the built-in contracts may do beyond a {@link CallContext}. Changes by any other contract fail its call. */
@@ -28,4 +30,20 @@ public interface SystemContext extends CallContext {
      * @throws ContractRevert when one reverts; none has an effect then
      */
     void callAll(List<EncodedCall> calls) throws ContractRevert;
+
+    /** Whether the transaction makes this call itself, and not through another contract. */
+    boolean isOutermost();
+
+    /**
+     * Makes a call and returns its answer; for the contract {@code batch}. Adds its events, however many there are already.
+     *
+     * @throws ContractRevert when it reverts. Its changes are not undone, so the caller must revert as well.
+     */
+    Bytes callAs(AccountId sender, ContractId contract, Bytes call) throws ContractRevert;
+
+    /** How many events this call has, with those of the calls that it has made. */
+    int eventCount();
+
+    /** The encoded calls that a contract's {@link DueQuery} lists at the block's time; none without such a query. */
+    List<Bytes> dueCalls(ContractId contract) throws ContractRevert;
 }

@@ -6,6 +6,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
@@ -16,6 +17,7 @@ public final class BuiltInContracts {
     static final AccessContract ACCESS = new AccessContract();
     static final AccountsContract ACCOUNTS = new AccountsContract();
     static final AttachmentsContract ATTACHMENTS = new AttachmentsContract();
+    static final BatchContract BATCH = new BatchContract();
     static final MembersContract MEMBERS = new MembersContract();
 
     private static final List<RecordContract> SHARED =
@@ -23,7 +25,7 @@ public final class BuiltInContracts {
 
     private BuiltInContracts() {}
 
-    /** All of them, with the governance contract that knows the ledger's engine. */
+    /** Those that a ledger can list, with the governance contract that knows its engine; so all but {@code batch}. */
     public static List<RecordContract> with(GovernanceContract governance) {
         return Stream.concat(SHARED.stream(), Stream.of(governance)).toList();
     }

@@ -49,10 +49,13 @@ public final class CarriedContracts {
      */
     public CarriedContracts(Genesis genesis, List<Contract<?>> contracts, SignatureVerifier verifier) {
         boolean releases = genesis.lists(RegistryContract.ID);
-        this.all = contracts.stream()
-                .filter(contract -> releases || genesis.lists(contract.id()))
-                .sorted(Comparator.comparingInt(Contract::version))
-                .toList();
+        this.all =
+                ContractSet.withBatch(contracts.stream()
+                                .filter(contract -> releases || genesis.lists(contract.id()))
+                                .toList())
+                        .stream()
+                        .sorted(Comparator.comparingInt(Contract::version))
+                        .toList();
         this.first = Versions.of(genesis);
         this.verifier = verifier;
         Set<String> names = new HashSet<>();

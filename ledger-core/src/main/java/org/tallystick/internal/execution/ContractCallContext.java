@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.AlwaysPossible;
 import org.tallystick.contract.Call;
@@ -27,10 +28,12 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -45,6 +48,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
+import org.tallystick.schema.SchemaDecoder;
 
 /** The context of one call: metered access to the contract's own part of the state. For one thread and one call. */
 final class ContractCallContext implements SystemContext {
@@ -89,10 +93,15 @@ final class ContractCallContext implements SystemContext {
 
     /** Of a call that the governors make; it shares all that counts with the one in which they make it. */
     private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state) {
-        this(caller, contract, state, GovernanceContract.ACCOUNT);
+        this(caller, contract, state, GovernanceContract.ACCOUNT, caller.events);
     }
 
-    private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state, AccountId sender) {
+    private ContractCallContext(
+            ContractCallContext caller,
+            ContractId contract,
+            StateOverlay state,
+            AccountId sender,
+            List<ContractEvent> events) {
         this.id = caller.id;
         this.contracts = caller.contracts;
         this.transaction = caller.transaction;
@@ -104,7 +113,7 @@ final class ContractCallContext implements SystemContext {
         this.state = state;
         this.meter = caller.meter;
         this.keys = caller.keys;
-        this.events = caller.events;
+        this.events = events;
     }
 
     @Override
@@ -129,20 +138,60 @@ final class ContractCallContext implements SystemContext {
         state.merge(together);
     }
 
+    @Override
+    public boolean isOutermost() {
+        return caller.isEmpty();
+    }
+
+    @Override
+    public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
+        if (!contract.equals(BatchContract.ID) || caller.isPresent()) {
+            throw new IllegalStateException("only the contract " + BatchContract.ID + " makes calls for a sender");
+        }
+        ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
+        Bytes answer = inner.run(call);
+        events.addAll(inner.events);
+        return answer;
+    }
+
+    @Override
+    public int eventCount() {
+        return events.size();
+    }
+
+    @Override
+    public List<Bytes> dueCalls(ContractId of) throws ContractRevert {
+        Optional<Contract<?>> asked = contracts.find(of);
+        Optional<DueQuery> query = asked.flatMap(Contract::asRecords)
+                .flatMap(
+                        records -> DueQuery.of(new SchemaDecoder(records.codec().schema())));
+        if (query.isEmpty()) {
+            return List.of();
+        }
+        meter.call(0);
+        Bytes answer = asked.orElseThrow().query(query.get().request(timestamp()), reader(of));
+        meter.read(answer.size());
+        try {
+            return query.get().calls(answer);
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the answer of " + of + " does not fit its schema", e);
+        }
+    }
+
     /** Enters an attachment of this call in the register, which checks its custody. */
     void register(Deposit deposit, Class<?> personal) throws ContractRevert {
         Call<?> call = new AttachmentRecords.Register(
                 deposit,
                 personal.getSimpleName(),
                 personal.getAnnotation(Personal.class).value());
-        new ContractCallContext(this, AttachmentsContract.ID, state, sender)
+        new ContractCallContext(this, AttachmentsContract.ID, state, sender, events)
                 .run(BuiltInContracts.ATTACHMENTS.codec().encode(call));
     }
 
-    private void run(Bytes call) throws ContractRevert {
+    private Bytes run(Bytes call) throws ContractRevert {
         meter.call(call.size());
         try {
-            ContractSet.run(
+            return ContractSet.run(
                     contracts
                             .find(contract)
                             .orElseThrow(() ->

@@ -1,5 +1,6 @@
 package org.tallystick.internal.execution;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -26,16 +28,28 @@ public record ContractSet(
     private static final int MAX_TEXT = 200;
 
     /**
-     * One version of each contract.
+     * One version of each contract, and the contract {@code batch}, which every ledger has.
      *
      * @param verifier checks signatures for contracts that ask
      * @throws IllegalArgumentException when two have a record class in common
      */
     public static ContractSet of(List<? extends Contract<?>> contracts, SignatureVerifier verifier) {
+        List<Contract<?>> all = withBatch(contracts);
         return new ContractSet(
-                contracts.stream().collect(Collectors.toUnmodifiableMap(Contract::id, contract -> contract)),
-                byRecord(contracts),
+                all.stream().collect(Collectors.toUnmodifiableMap(Contract::id, contract -> contract)),
+                byRecord(all),
                 verifier);
+    }
+
+    /** Some contracts and the built-in {@code batch}, whether or not it is among them. */
+    static List<Contract<?>> withBatch(List<? extends Contract<?>> contracts) {
+        List<Contract<?>> all = new ArrayList<>(contracts);
+        all.removeIf(contract -> contract.asRecords().orElse(null) instanceof BatchContract);
+        if (all.stream().anyMatch(contract -> contract.id().equals(BatchContract.ID))) {
+            throw new IllegalArgumentException("every ledger has the contract batch; give yours another name");
+        }
+        all.add(BuiltInContracts.BATCH);
+        return all;
     }
 
     /** Of several versions with a record the last one counts. */

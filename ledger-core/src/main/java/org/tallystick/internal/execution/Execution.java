@@ -8,12 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
@@ -251,7 +253,8 @@ public final class Execution {
 
     private static Outcome reverted(ContractId called, ContractRevert revert) {
         try {
-            return new Outcome.Reverted(revert.contract().orElse(called), revert.code(), revert.values());
+            OptionalInt call = called.equals(BatchContract.ID) ? revert.call() : OptionalInt.empty();
+            return new Outcome.Reverted(revert.contract().orElse(called), revert.code(), revert.values(), call);
         } catch (RuntimeException e) { // a code or values out of bounds, or null: as deterministic as a revert
             return new Outcome.Failed(Outcome.Cause.EXCEPTION);
         }

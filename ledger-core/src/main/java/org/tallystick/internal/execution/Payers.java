@@ -57,7 +57,7 @@ public final class Payers {
             MembersContract.RemoveOrganisation.class,
             QuotaRecords.SetAccountQuota.class);
 
-    /** What a node sends to the contract {@code attachments} by itself. */
+    /** What a node sends to the contract {@code attachments} by itself. A batch refuses these, and a recovery request. */
     private static final List<Bytes> NODE_CALLS = names(
             AttachmentRecords.CheckIn.class,
             AttachmentRecords.Confirm.class,

@@ -9,11 +9,13 @@ import org.tallystick.api.Rejection.Reason;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
@@ -63,21 +65,34 @@ public final class TransactionValidator {
                     Reason.TOO_LARGE,
                     "the transaction has " + transaction.bytes().size() + " bytes, at most " + most);
         }
-        Optional<Contract<?>> contract = contracts.get().find(body.contract());
+        Optional<Rejection> rejection = checkCall(body.contract(), body.call());
+        List<BatchContract.Part> parts = rejection.isEmpty() ? BatchContract.partsOf(body) : List.of();
+        for (int i = 0; i < parts.size(); i++) {
+            rejection = checkCall(
+                    new ContractId(parts.get(i).contract()), parts.get(i).call());
+            if (rejection.isPresent()) {
+                return reject(
+                        rejection.get().reason(),
+                        "call " + (i + 1) + ": " + rejection.get().message());
+            }
+        }
+        return rejection;
+    }
+
+    private Optional<Rejection> checkCall(ContractId id, Bytes call) {
+        Optional<Contract<?>> contract = contracts.get().find(id);
         if (contract.isEmpty()) {
-            return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + body.contract());
+            return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + id);
         }
         try {
-            contract.get().decode(body.call());
+            contract.get().decode(call);
         } catch (ContractRevert e) {
             return reject(
                     Reason.BAD_CALL,
-                    "version " + contract.get().version() + " of contract " + body.contract()
-                            + " cannot read the call: " + e.getMessage());
+                    "version " + contract.get().version() + " of contract " + id + " cannot read the call: "
+                            + e.getMessage());
         } catch (Throwable e) { // an Error too, as anybody may send such a call
-            return reject(
-                    Reason.BAD_CALL,
-                    "contract " + body.contract() + " failed to read the call: " + ContractSet.describe(e));
+            return reject(Reason.BAD_CALL, "contract " + id + " failed to read the call: " + ContractSet.describe(e));
         }
         return Optional.empty();
     }

@@ -49,6 +49,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractFingerprint;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.PollingKeeper;
+import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -64,6 +65,7 @@ import org.tallystick.spi.transport.PeerInfo;
 
 /** The ledger that the application sees; delegates to the node that runs now. */
 final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
+    private static final int MAX_CALLS_OF_A_KEEPER = 256; // at once
 
     private final NodeSupervisor owner;
     private final AccountLanes lanes;
@@ -79,6 +81,10 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     private NodeParts node() {
         return owner.node();
+    }
+
+    RetryDelays pauses() {
+        return owner.pauses();
     }
 
     private <T> CompletableFuture<T> change(Function<NodeParts, CompletableFuture<T>> question) {
@@ -238,7 +244,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     public Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report) {
         state.codec(agenda.dueAt(now()).getClass()); // so that an unknown query fails here, not in each round
         return new PollingKeeper(
-                        account,
+                        account::call,
+                        MAX_CALLS_OF_A_KEEPER,
                         every,
                         () -> health().isRunning()
                                 ? query(agenda.dueAt(now())).thenApply(List::<Call<?>>copyOf)

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Keeper;
 import org.tallystick.contract.Call;
@@ -21,9 +21,9 @@ import org.tallystick.model.SafeText;
 /** Asks what is due, makes these calls, and pauses. One round runs at a time, on the threads for the application's code. */
 public final class PollingKeeper implements Keeper {
     private static final Logger LOG = LoggerFactory.getLogger(PollingKeeper.class);
-    private static final int MAX_AT_ONCE = 256;
 
-    private final AccountClient account;
+    private final Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send;
+    private final int maxAtOnce;
     private final long everyMillis;
     private final Supplier<CompletableFuture<List<Call<?>>>> due;
     private final Consumer<CallResult<?>> report;
@@ -32,7 +32,8 @@ public final class PollingKeeper implements Keeper {
     private volatile boolean closed;
 
     public PollingKeeper(
-            AccountClient account,
+            Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send,
+            int maxAtOnce,
             Duration every,
             Supplier<CompletableFuture<List<Call<?>>>> due,
             Consumer<CallResult<?>> report,
@@ -40,7 +41,8 @@ public final class PollingKeeper implements Keeper {
         if (every.toMillis() < 10) {
             throw new IllegalArgumentException("a keeper pauses for at least 10 ms, not " + every);
         }
-        this.account = Objects.requireNonNull(account, "account");
+        this.send = send;
+        this.maxAtOnce = maxAtOnce;
         this.everyMillis = every.toMillis();
         this.due = due;
         this.report = Objects.requireNonNull(report, "report");
@@ -80,9 +82,9 @@ public final class PollingKeeper implements Keeper {
         CompletableFuture<Void> reported = CompletableFuture.completedFuture(null);
         int made = 0;
         for (Call<?> call : distinct) {
-            if (made < MAX_AT_ONCE && !closed && hasTurn(roundsDue.merge(call, 1L, Long::sum))) {
+            if (made < maxAtOnce && !closed && hasTurn(roundsDue.merge(call, 1L, Long::sum))) {
                 made++;
-                reported = reported.thenAcceptBoth(account.call(call), (before, result) -> tell(result));
+                reported = reported.thenAcceptBoth(send.apply(call), (before, result) -> tell(result));
             }
         }
         return reported;

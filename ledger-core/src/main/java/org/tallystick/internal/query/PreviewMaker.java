@@ -79,7 +79,8 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
             ContractSchema schema = requireSchema(call.contract());
             RecordValue values = new SchemaDecoder(schema).call(call.call());
             String sentence = schema.describe(values, reader.getLanguage());
-            return withValues && !sentence.equals(values.toString()) ? sentence + " " + values : sentence;
+            String all = show(values);
+            return withValues && !sentence.equals(all) ? sentence + " " + all : sentence;
         } catch (MalformedException e) {
             return call.contract() + ": " + call.call().toHex();
         }
@@ -121,8 +122,12 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
         }
     }
 
+    private String show(Object value) {
+        return RecordValue.show(value, reader.getLanguage());
+    }
+
     /** Goes down to the fields and items that differ. */
-    private static void compare(String path, Optional<?> before, Optional<?> after, List<ValueChange> changes) {
+    private void compare(String path, Optional<?> before, Optional<?> after, List<ValueChange> changes) {
         Object old = before.orElse(null);
         Object now = after.orElse(null);
         int found = changes.size();
@@ -150,7 +155,7 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
                     .forEach(item -> compare(path, Optional.empty(), Optional.of(item), changes));
         }
         if (changes.size() == found && !Objects.equals(old, now)) {
-            changes.add(new ValueChange(path, before.map(RecordValue::show), after.map(RecordValue::show)));
+            changes.add(new ValueChange(path, before.map(this::show), after.map(this::show)));
         }
     }
 }

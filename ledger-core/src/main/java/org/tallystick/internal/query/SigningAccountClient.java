@@ -2,7 +2,9 @@ package org.tallystick.internal.query;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -15,8 +17,10 @@ import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -49,15 +53,40 @@ public record SigningAccountClient(
     @Override
     public <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor) {
         ContractCodec codec = ledger.state().codec(call.getClass());
-        var attached = codec.attachments(call);
-        Supplier<CompletableFuture<SubmitResult>> send = () -> call(codec.id(), codec.encode(call), validFor);
-        return (attached.isEmpty()
-                        ? send.get()
-                        : CompletableFuture.allOf(attached.stream()
-                                        .map(attachment -> ledger.attachments().deposit(id, attachment.getKey()))
-                                        .toArray(CompletableFuture<?>[]::new))
-                                .thenCompose(deposited -> send.get()))
+        return afterDeposits(List.of(call), () -> call(codec.id(), codec.encode(call), validFor))
                 .thenApply(result -> new CallResult<>(result, call, ledger.state()));
+    }
+
+    @Override
+    public CompletableFuture<CallResult<BatchContract.Answers>> callAll(Call<?>... calls) {
+        return callAll(List.of(calls), VALID_FOR);
+    }
+
+    @Override
+    public CompletableFuture<CallResult<BatchContract.Answers>> callAll(
+            List<? extends Call<?>> calls, Duration validFor) {
+        List<Call<?>> all = List.copyOf(calls);
+        Supplier<CompletableFuture<SubmitResult>> send = () -> call(
+                BatchContract.ID,
+                BatchContract.Batch.of(all, ledger.state()::codec).encode(),
+                validFor);
+        return afterDeposits(all, send).thenApply(result -> CallResult.ofAll(result, all, ledger.state()));
+    }
+
+    /** A call with attachments can be encoded only when they are deposited. */
+    private CompletableFuture<SubmitResult> afterDeposits(
+            List<Call<?>> calls, Supplier<CompletableFuture<SubmitResult>> send) {
+        Set<Attachment<?>> attached = new LinkedHashSet<>(); // several calls may name the same one
+        for (Call<?> call : calls) {
+            ledger.state().codec(call.getClass()).attachments(call).forEach(entry -> attached.add(entry.getKey()));
+        }
+        if (attached.isEmpty()) {
+            return send.get();
+        }
+        return CompletableFuture.allOf(attached.stream()
+                        .map(attachment -> ledger.attachments().deposit(id, attachment))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenCompose(deposited -> send.get());
     }
 
     @Override

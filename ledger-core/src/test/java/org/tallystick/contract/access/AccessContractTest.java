@@ -207,7 +207,7 @@ class AccessContractTest {
 
     @Test
     void aRoleCannotOutliveItsEndThroughOneThatItGrants() throws Exception {
-        Terms aWeek = new Terms(Optional.of(bench.now().plus(Duration.ofDays(7))), AccessContract.ANY_AMOUNT);
+        Terms aWeek = new Terms(Optional.of(bench.now().plus(Duration.ofDays(7))), Amount.UNLIMITED);
         grant(GOVERNORS, "root", chief, "", aWeek);
 
         assertMissing("root", () -> grant(chief, "payer", chief, "", Terms.UNLIMITED));

@@ -99,8 +99,9 @@ final class SharedLedger implements AutoCloseable {
     final Shelf shelf = new Shelf();
     final Ledger ledger;
 
-    SharedLedger(MempoolLimits limits) {
+    SharedLedger(MempoolLimits limits, RecordContract... further) {
         SoloLedger solo = new SoloLedger().contract(shelf).limits(limits);
+        List.of(further).forEach(solo::contract);
         BuiltInContracts.with(new GovernanceContract()).stream()
                 .filter(contract -> !contract.id().name().equals("token"))
                 .forEach(solo::contract);

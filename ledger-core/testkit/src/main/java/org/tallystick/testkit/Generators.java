@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -185,7 +186,12 @@ public final class Generators {
     public Outcome outcome() {
         return switch (random.nextInt(3)) {
             case 0 -> new Outcome.Succeeded(bytes(between(0, random.nextInt(8) == 0 ? Outcome.MAX_RESULT : 64)));
-            case 1 -> new Outcome.Reverted(contract(), word(Outcome.MAX_CODE), bytes(between(0, Outcome.MAX_VALUES)));
+            case 1 ->
+                new Outcome.Reverted(
+                        contract(),
+                        word(Outcome.MAX_CODE),
+                        bytes(between(0, Outcome.MAX_VALUES)),
+                        random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(random.nextInt(256)));
             default -> new Outcome.Failed(Outcome.Cause.values()[random.nextInt(Outcome.Cause.values().length)]);
         };
     }

@@ -227,12 +227,13 @@ class GatewayAccessTest extends GatewayFixture {
                         1,
                         0,
                         List.of(ledger.nodeId().key())));
+        Grants.Prove prove = new Grants.Prove(Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scanned")))));
         String path = "/v1/attachments/"
-                + ledger.account(FAMILY)
-                        .call(new Grants.Prove(
-                                Attachment.of(new Grants.Bill("Jansen", Blob.of(Bytes.utf8("scanned"))))))
+                + ledger.account(FAMILY) // a batch deposits and registers as a single call does
+                        .callAll(Town.grant(1, 1, ""), prove)
                         .join()
-                        .resultOrThrow();
+                        .resultOrThrow()
+                        .of(prove);
         assertThat(Stream.of(path, path + "/scan").map(target -> outcome(get(target))))
                 .containsOnly("422 MayNotRead");
         assertThat(get("/v1/transactions").body()).contains("Prove").doesNotContain("Jansen");

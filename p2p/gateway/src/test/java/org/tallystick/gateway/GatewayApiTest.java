@@ -64,13 +64,40 @@ class GatewayApiTest extends GatewayFixture {
     }
 
     private Object signed(String call, Object fields, PrivateKey key) {
-        JsonNode prepared = described(post(
-                "/v1/contracts/grants/calls/" + call,
-                Map.of("sender", Town.id(FAMILY).toString(), "call", fields)));
+        Object draft = Map.of("sender", Town.id(FAMILY).toString(), "call", fields);
+        return signed(described(post("/v1/contracts/grants/calls/" + call, draft)), key);
+    }
+
+    private static Object signed(JsonNode prepared, PrivateKey key) {
         Bytes signature =
                 key.sign(Bytes.fromHex(prepared.get("message").asString()).toArray());
         return Map.of(
                 "body", prepared.get("body"), "signatures", List.of(FAMILY.publicKey() + ":" + signature.toHex()));
+    }
+
+    private HttpResponse<String> prepareBatch(Object... calls) {
+        return post("/v1/batches", Map.of("sender", Town.id(FAMILY).toString(), "calls", List.of(calls)));
+    }
+
+    @Test
+    void severalCallsAreOneTransactionWhoseDocumentHasEachWithItsAnswer() {
+        open();
+        Object fields = Map.of("symbol", "EUR", "to", Town.id(FAMILY).toString(), "amount", "unlimited");
+        Object issue = Map.of("contract", "token", "name", "Issue", "value", fields);
+        Object withdraw = Map.of("contract", "grants", "name", "Withdraw", "value", Map.of("order", 5));
+
+        JsonNode reverted =
+                described(post("/v1/transactions", signed(described(prepareBatch(issue, withdraw)), FAMILY)));
+        JsonNode done = described(post("/v1/transactions", signed(described(prepareBatch(issue)), FAMILY)));
+
+        assertThat(reverted.at("/receipt/revertedPart").asInt()).isOne();
+        assertThat(reverted.get("detail").asString()).startsWith("call 2: ");
+        assertThat(reverted.at("/receipt/parts/1/call/value/order").asString()).isEqualTo("5");
+        assertThat(done.at("/receipt/parts/0/call/value/amount").asString()).isEqualTo(Long.toString(Long.MAX_VALUE));
+        assertThat(done.at("/receipt/parts/0/result").asString()).hasSize(64);
+        Object alone = Map.of("contract", "registry", "name", "CancelRelease", "value", Map.of("name", "x"));
+        assertThat(Stream.of(prepareBatch(), prepareBatch(issue, alone)).map(HttpResponse::statusCode))
+                .containsOnly(400);
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Booking;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Cancel;
@@ -124,7 +123,7 @@ record FamilyEndpoints(TownService town) {
             require(cards.size() < MAX_CARDS, "TooMany");
             if (!cards.containsKey(key.card())) {
                 calls.addAll(town.blocking(List.of(key.owner()), Medium.PHONE));
-                calls.add(new SetCard(key.owner(), key.card(), AccessContract.ANY_AMOUNT));
+                calls.add(new SetCard(key.owner(), key.card(), Amount.UNLIMITED));
             }
         }
         try {

@@ -19,7 +19,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.RevertedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.entitlement.EntitlementRecords.CardOf;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Member;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Owner;
@@ -53,7 +52,7 @@ final class TownService {
         PAPER;
 
         static Medium of(Amount limit) {
-            return limit.equals(AccessContract.ANY_AMOUNT) ? PHONE : PAPER;
+            return limit.equals(Amount.UNLIMITED) ? PHONE : PAPER;
         }
     }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Admission;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Admit;
 import org.tallystick.contracts.entitlement.EntitlementRecords.AlreadyIssued;
@@ -102,7 +101,7 @@ final class SchemeRules {
         tables.rights().put(context, owner, new Right(Budget.NONE, true, Instant.EPOCH));
         tables.changeBudget(context, owner, BudgetChange.grant(call.amount().units()));
         context.emit(new Granted(owner, call.amount(), true, ""));
-        putCard(context, owner, call.card(), Card.reusable(owner.person(), AccessContract.ANY_AMOUNT));
+        putCard(context, owner, call.card(), Card.reusable(owner.person(), Amount.UNLIMITED));
     }
 
     void correct(Correct call, CallContext context) throws ContractRevert {
@@ -145,7 +144,7 @@ final class SchemeRules {
         return tables.cards()
                 .get(context, new Member(owner.scheme(), context.sender()))
                 .filter(card -> card.person().equals(owner.person()))
-                .filter(card -> card.limit().equals(AccessContract.ANY_AMOUNT))
+                .filter(card -> card.limit().equals(Amount.UNLIMITED))
                 .isPresent();
     }
 

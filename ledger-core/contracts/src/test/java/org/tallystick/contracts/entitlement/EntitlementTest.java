@@ -241,7 +241,7 @@ class EntitlementTest {
         bench.call(town, new SetCard(child, phone, Amount.ZERO));
         assertReverts(new NotEnoughLeft(Amount.ZERO), () -> pay(phone, purchase(ANYTHING, 2, false)));
         AccountId next = bench.account("next phone");
-        bench.call(town, new SetCard(child, next, AccessContract.ANY_AMOUNT));
+        bench.call(town, new SetCard(child, next, Amount.UNLIMITED));
         pay(next, purchase(ANYTHING, 29_400, false));
         assertThat(budget().left()).isEqualTo(Amount.ZERO);
     }
@@ -438,7 +438,7 @@ class EntitlementTest {
     @Test
     void aGrantCannotWrapRound() throws Exception {
         Scheme huge = new Scheme("huge");
-        Amount all = AccessContract.ANY_AMOUNT;
+        Amount all = Amount.UNLIMITED;
         role(Entitlement.ISSUER, "huge", all.units());
         bench.call(
                 town,

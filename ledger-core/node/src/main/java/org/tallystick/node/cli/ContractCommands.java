@@ -8,10 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.Bytes;
@@ -35,7 +37,10 @@ import picocli.CommandLine.Parameters;
 final class ContractCommands {
     private static final String WORDS = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
-            "Nested fields as a.b=1, lists as JSON. Leave the end out to see what is possible.";
+            "Nested fields as a.b=1, lists as JSON, no limit as unlimited. Leave the end out to see what is possible.";
+
+    /** As a whole answer, or as a whole value in JSON. */
+    private static final Pattern GREATEST_NUMBER = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");
 
     private ContractCommands() {}
 
@@ -184,6 +189,10 @@ final class ContractCommands {
 
     /** An answer for people; a list has a line for each item. */
     private static String shown(Object answer) {
+        return GREATEST_NUMBER.matcher(asText(answer)).replaceAll(ValueJson.UNLIMITED);
+    }
+
+    private static String asText(Object answer) {
         if (answer instanceof List<?> items && !items.isEmpty()) {
             return items.stream().map(JsonText::compact).collect(Collectors.joining("\n"));
         } else if (answer instanceof Map) {
@@ -192,7 +201,10 @@ final class ContractCommands {
         return SafeText.line(Objects.toString(answer, "none"));
     }
 
-    @Command(name = "call", description = "Sign a call, and wait until it is final.")
+    @Command(
+            name = "call",
+            description = "Sign a call, and wait until it is final.",
+            footer = "%nSeveral calls with + between them are one transaction: all or none.")
     static final class MakeCall implements Remote {
         @CommandLine.Mixin
         private RunningNode.Signing signing;
@@ -202,19 +214,57 @@ final class ContractCommands {
 
         @Override
         public Reply run(RunningNode node) throws MalformedException {
-            Typed call = Typed.of(node, words, ContractSchema::calls);
-            SubmitResult result =
-                    signing.at(node).call(call.contract(), call.encoded()).join();
-            Receipt receipt = result.receiptOrThrow();
-            if (receipt.outcome() instanceof Outcome.Reverted why) {
+            List<Typed> calls = new ArrayList<>();
+            for (List<String> ofCall : splitAtPlus(words)) {
+                calls.add(Typed.of(node, ofCall, ContractSchema::calls));
+            }
+            return calls.size() == 1 ? callOne(node, calls.get(0)) : callAll(node, calls);
+        }
+
+        private Reply callOne(RunningNode node, Typed call) throws MalformedException {
+            SubmitResult result = succeeded(node, call.contract(), call.encoded());
+            Object answer = call.answer(result.resultOrThrow());
+            return reply(result, answer == null ? "" : " Answer:\n" + shown(answer), answer);
+        }
+
+        private Reply callAll(RunningNode node, List<Typed> calls) throws MalformedException {
+            BatchContract.Batch batch = batchOf(calls);
+            SubmitResult result = succeeded(node, BatchContract.ID, batch.encode());
+            List<Bytes> encoded = batch.answers(result.resultOrThrow());
+            List<Object> answers = new ArrayList<>();
+            StringBuilder text = new StringBuilder();
+            for (int i = 0; i < calls.size(); i++) {
+                Object answer = calls.get(i).answer(encoded.get(i));
+                answers.add(answer);
+                if (answer != null) {
+                    text.append("\nAnswer to call ").append(i + 1).append(":\n").append(shown(answer));
+                }
+            }
+            return reply(result, text.toString(), answers);
+        }
+
+        private static BatchContract.Batch batchOf(List<Typed> calls) {
+            try {
+                return new BatchContract.Batch(calls.stream()
+                        .map(call -> new BatchContract.Part(call.contract().name(), call.encoded()))
+                        .toList());
+            } catch (IllegalArgumentException e) {
+                throw Exit.USAGE.because(e.getMessage());
+            }
+        }
+
+        private SubmitResult succeeded(RunningNode node, ContractId contract, Bytes call) throws MalformedException {
+            SubmitResult result = signing.at(node).call(contract, call).join();
+            if (result.receiptOrThrow().outcome() instanceof Outcome.Reverted why) {
                 throw node.reverted(why);
             }
-            Object answer = call.answer(result.resultOrThrow());
+            return result;
+        }
+
+        private static Reply reply(SubmitResult result, String answerText, Object answer) {
+            Receipt receipt = result.receiptOrThrow();
             String text = "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + ".";
-            if (answer != null) {
-                text += " Answer:\n" + shown(answer);
-            }
-            return Reply.ok(text)
+            return Reply.ok(text + answerText)
                     .with("id", receipt.transactionId())
                     .with("height", Long.toString(receipt.height()))
                     .with("value", answer);

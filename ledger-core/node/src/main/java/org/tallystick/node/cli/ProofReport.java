@@ -12,8 +12,10 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.HolderWord;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -136,12 +138,27 @@ final class ProofReport {
 
     private void transaction(Claim.Included included) {
         Transaction body = included.transaction().body();
-        String call = decoder(body.contract().name())
-                .flatMap(schema -> read(() -> schema.call(body.call()).toString()))
-                .orElse(body.call().size() + " bytes");
+        List<BatchContract.Part> parts = BatchContract.partsOf(body);
+        String call = parts.isEmpty() ? call(body.contract().name(), body.call()) : purposeOfParts(body);
         lines.add("- It contains transaction " + TransactionCodec.id(body) + " at place " + included.index()
                 + ": account " + body.sender() + " calls the contract " + body.contract() + " (lane " + body.lane()
                 + ", number " + body.sequence() + "): " + call + ".");
+        for (int i = 0; i < parts.size(); i++) {
+            BatchContract.Part part = parts.get(i);
+            lines.add("    call " + (i + 1) + ", of " + part.contract() + ": " + call(part.contract(), part.call()));
+        }
+    }
+
+    private static String purposeOfParts(Transaction body) {
+        return BatchContract.isRunDue(body)
+                ? "the following call if it is due, with the keeper as its sender"
+                : "the following calls, all or none";
+    }
+
+    private String call(String contract, Bytes call) {
+        return decoder(contract)
+                .flatMap(schema -> read(() -> schema.call(call).toString()))
+                .orElse(call.size() + " bytes");
     }
 
     private void receipt(Receipt receipt) {
@@ -174,6 +191,8 @@ final class ProofReport {
     private Optional<SchemaDecoder> decoder(String contract) {
         if (contract.equals(TokenContract.ID.name())) {
             return Optional.of(new SchemaDecoder(new TokenContract().codec().schema()));
+        } else if (contract.equals(BatchContract.ID.name())) {
+            return Optional.of(new SchemaDecoder(new BatchContract().codec().schema()));
         }
         return genesis.contracts().stream()
                 .filter(listed ->
@@ -202,7 +221,9 @@ final class ProofReport {
                     ? "succeeded"
                     : "succeeded, with the answer " + succeeded.result().toHex();
         } else if (outcome instanceof Outcome.Reverted reverted) {
-            return "was reverted by the contract " + reverted.contract() + ": "
+            String call =
+                    reverted.call().isPresent() ? " in call " + (reverted.call().getAsInt() + 1) : "";
+            return "was reverted" + call + " by the contract " + reverted.contract() + ": "
                     + decoder(reverted.contract().name())
                             .flatMap(
                                     schema -> read(() -> schema.reason(reverted).toString()))

@@ -70,8 +70,6 @@ final class RunCommand implements Local {
             RunningNode node = new RunningNode(ledger, settings, contracts);
             timer.scheduleWithFixedDelay(
                     () -> announceReadiness(node, log), FIRST_CHECK_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
-            timer.scheduleWithFixedDelay(
-                    new DelayedDecisions(node, log), FIRST_CHECK_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
             program.say(startedReply(ledger));
             ControlSocket.serve(control, node);
             return end.join();

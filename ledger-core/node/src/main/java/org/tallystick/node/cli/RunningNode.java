@@ -82,7 +82,8 @@ record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contr
     }
 
     Exit.CommandFailure reverted(Outcome.Reverted why) throws MalformedException {
-        return Exit.REJECTED.because(
-                why.code() + ": " + decoder(why.contract().name()).schema().describe(why, "en"));
+        String call = why.call().isPresent() ? "call " + (why.call().getAsInt() + 1) + ": " : "";
+        return Exit.REJECTED.because(call + why.code() + ": "
+                + decoder(why.contract().name()).schema().describe(why, "en"));
     }
 }

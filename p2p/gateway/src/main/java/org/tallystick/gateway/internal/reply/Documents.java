@@ -81,6 +81,12 @@ public final class Documents {
     /** A call that a client wants the gateway to encode. */
     public record Draft(AccountId sender, Optional<Integer> lane, Object call) {}
 
+    /** Several calls that a client wants the gateway to encode as one transaction. */
+    public record BatchDraft(AccountId sender, Optional<Integer> lane, List<DraftPart> calls) {}
+
+    /** One of them; {@code value} has its fields. */
+    public record DraftPart(ContractId contract, String name, Object value) {}
+
     /** An encoded {@link Draft}: the body of the transaction, and the message that its sender must sign. */
     public record Prepared(Hash id, Bytes body, Bytes message) {}
 
@@ -101,7 +107,16 @@ public final class Documents {
     public record TransactionDocument(
             Hash id, Standing status, Optional<String> detail, Optional<ReceiptDocument> receipt) {}
 
-    /** What a final transaction called and caused. The time is that of its block; the answer to a submission lacks it. */
+    /** A call that the contract {@code batch} makes, with its answer if the transaction has succeeded. */
+    public record PartDocument(NamedRecord call, Optional<Object> result) {}
+
+    /**
+     * What a final transaction called and caused.
+     *
+     * @param time that of its block; the answer to a submission lacks it
+     * @param parts for a call of the contract {@code batch}, the calls that it makes
+     * @param revertedPart the place among them of the one that reverted, from 0
+     */
     public record ReceiptDocument(
             long height,
             int index,
@@ -110,7 +125,9 @@ public final class Documents {
             NamedRecord call,
             Optional<Object> result,
             Optional<NamedRecord> revert,
-            List<NamedRecord> events) {}
+            List<NamedRecord> events,
+            Optional<List<PartDocument>> parts,
+            Optional<Integer> revertedPart) {}
 
     /** Final transactions, the newest first. */
     public record TransactionList(List<TransactionDocument> transactions) {}

@@ -1,13 +1,18 @@
 package org.tallystick.gateway.internal.routes;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.gateway.internal.reply.Documents;
 import org.tallystick.gateway.internal.reply.Documents.BlockLine;
 import org.tallystick.gateway.internal.reply.Documents.NamedRecord;
+import org.tallystick.gateway.internal.reply.Documents.PartDocument;
 import org.tallystick.gateway.internal.reply.Documents.ReceiptDocument;
 import org.tallystick.gateway.internal.reply.Documents.RowDocument;
 import org.tallystick.gateway.internal.reply.Documents.Standing;
@@ -73,11 +78,40 @@ final class DocumentMaker {
                 time,
                 body.sender(),
                 namedRecord(body.contract(), "", body.call(), call),
-                resultOf(body.contract(), call, outcome),
+                resultOf(
+                        body.contract(), call, outcome instanceof Outcome.Succeeded done ? done.result() : Bytes.EMPTY),
                 outcome instanceof Outcome.Reverted reverted ? Optional.of(revert(reverted)) : Optional.empty(),
-                receipt.events().stream().map(this::event).toList());
+                receipt.events().stream().map(this::event).toList(),
+                Optional.of(partsOf(body, outcome)).filter(parts -> !parts.isEmpty()),
+                revertedPartOf(outcome));
         return new TransactionDocument(
                 receipt.transactionId(), standingOf(outcome), detailOf(outcome), Optional.of(document));
+    }
+
+    private List<PartDocument> partsOf(Transaction body, Outcome outcome) {
+        List<Bytes> answers = answersOf(body, outcome);
+        List<PartDocument> parts = new ArrayList<>();
+        for (BatchContract.Part part : BatchContract.partsOf(body)) {
+            ContractId contract = new ContractId(part.contract());
+            Optional<RecordValue> call = schemas.tryToRead(part.contract(), decoder -> decoder.call(part.call()));
+            Bytes answer = answers.isEmpty() ? Bytes.EMPTY : answers.get(parts.size());
+            parts.add(new PartDocument(namedRecord(contract, "", part.call(), call), resultOf(contract, call, answer)));
+        }
+        return parts;
+    }
+
+    private static List<Bytes> answersOf(Transaction body, Outcome outcome) {
+        try {
+            return BatchContract.answersOf(body, outcome);
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the receipt of a batch does not fit its calls", e);
+        }
+    }
+
+    private static Optional<Integer> revertedPartOf(Outcome outcome) {
+        return outcome instanceof Outcome.Reverted reverted && reverted.call().isPresent()
+                ? Optional.of(reverted.call().getAsInt())
+                : Optional.empty();
     }
 
     private static Standing standingOf(Outcome outcome) {
@@ -89,7 +123,10 @@ final class DocumentMaker {
 
     private Optional<String> detailOf(Outcome outcome) {
         if (outcome instanceof Outcome.Reverted reverted) {
-            return Optional.of(describe(reverted));
+            String part = revertedPartOf(outcome)
+                    .map(place -> "call " + (place + 1) + ": ")
+                    .orElse("");
+            return Optional.of(part + describe(reverted));
         } else if (outcome instanceof Outcome.Failed failed) {
             return Optional.of(failed.cause().name());
         }
@@ -97,8 +134,7 @@ final class DocumentMaker {
     }
 
     /** What a call has returned: as JSON, or as bytes if no schema describes the call. */
-    private Optional<Object> resultOf(ContractId contract, Optional<RecordValue> call, Outcome outcome) {
-        Bytes result = outcome instanceof Outcome.Succeeded succeeded ? succeeded.result() : Bytes.EMPTY;
+    private Optional<Object> resultOf(ContractId contract, Optional<RecordValue> call, Bytes result) {
         if (result.size() == 0) {
             return Optional.empty();
         } else if (call.isEmpty()) {

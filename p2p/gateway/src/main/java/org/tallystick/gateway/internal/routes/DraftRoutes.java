@@ -2,6 +2,7 @@ package org.tallystick.gateway.internal.routes;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.gateway.internal.reply.Documents.BatchDraft;
 import org.tallystick.gateway.internal.reply.Documents.Draft;
 import org.tallystick.gateway.internal.reply.Documents.LaneState;
 import org.tallystick.gateway.internal.reply.Documents.Prepared;
@@ -21,6 +24,7 @@ import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
@@ -56,7 +60,14 @@ public final class DraftRoutes {
                         .describedForEach(ContractMember.CALL)
                         .access(RouteAccess.CLIENT)
                         .on(RouteWorker.BLOCKS)
-                        .answerJson(Prepared.class, this::prepare));
+                        .answerJson(Prepared.class, this::prepare),
+                Route.post("/v1/batches")
+                        .id("prepareBatch")
+                        .summary("Encodes several calls as one transaction, all or none; sign the message, then submit")
+                        .accepts(BatchDraft.class)
+                        .access(RouteAccess.CLIENT)
+                        .on(RouteWorker.BLOCKS)
+                        .answerJson(Prepared.class, this::prepareAll));
     }
 
     private CompletableFuture<HttpAnswer> lane(AuthorizedRequest request) {
@@ -78,19 +89,39 @@ public final class DraftRoutes {
     /** The body of the request is a {@link Draft}. */
     private Prepared prepare(AuthorizedRequest request) throws MalformedException {
         SchemaDecoder decoder = schemas.require(request.parameters().get("contract"));
-        String name = request.parameters().get("name");
-        RecordType callType =
-                SchemasInForce.operation(decoder.schema().calls(), name).type();
+        RecordType callType = callType(decoder, request.parameters().get("name"));
+        Map<String, JsonNode> draft = membersOfDraft(request.takeJson(), "call");
+        return prepared(draft, decoder.schema().contract(), encode(decoder, callType, draft.get("call")));
+    }
 
-        Map<String, JsonNode> draft = membersOfDraft(request.takeJson());
+    /** The body of the request is a {@link BatchDraft}. */
+    private Prepared prepareAll(AuthorizedRequest request) throws MalformedException {
+        Map<String, JsonNode> draft = membersOfDraft(request.takeJson(), "calls");
+        List<BatchContract.Part> parts = new ArrayList<>();
+        for (JsonNode json : draft.get("calls").list(BatchContract.MAX_CALLS)) {
+            Map<String, JsonNode> part = json.object(Set.of("contract", "name", "value"));
+            SchemaDecoder decoder = schemas.require(part.get("contract").text());
+            Bytes call = encode(decoder, callType(decoder, part.get("name").text()), part.get("value"));
+            parts.add(new BatchContract.Part(decoder.schema().contract().name(), call));
+        }
+        return prepared(draft, BatchContract.ID, new BatchContract.Batch(parts).encode());
+    }
+
+    private static RecordType callType(SchemaDecoder decoder, String name) {
+        return SchemasInForce.operation(decoder.schema().calls(), name).type();
+    }
+
+    private static Bytes encode(SchemaDecoder decoder, RecordType type, JsonNode fields) throws MalformedException {
+        return decoder.encode((RecordValue) JsonValueReader.read(type, fields));
+    }
+
+    private Prepared prepared(Map<String, JsonNode> draft, ContractId contract, Bytes call) throws MalformedException {
         AccountId sender = AccountId.fromHex(draft.get("sender").text());
         LaneState lane = laneState(sender, laneOf(draft)).join();
-        RecordValue call = (RecordValue) JsonValueReader.read(callType, draft.get("call"));
-
         Transaction body = Transaction.builder(ledger.chainId(), sender)
                 .place(lane.lane(), lane.sequence())
                 .validUntil(lane.validUntil())
-                .call(decoder.schema().contract(), decoder.encode(call))
+                .call(contract, call)
                 .resourceLimit(lane.resourceLimit())
                 .build();
         Hash id = TransactionCodec.id(body);
@@ -98,9 +129,9 @@ public final class DraftRoutes {
         return new Prepared(id, TransactionCodec.encodeBody(body), message);
     }
 
-    private static Map<String, JsonNode> membersOfDraft(JsonNode json) throws MalformedException {
+    private static Map<String, JsonNode> membersOfDraft(JsonNode json, String content) throws MalformedException {
         boolean namesLane = json.members().containsKey("lane");
-        return json.object(namesLane ? Set.of("sender", "lane", "call") : Set.of("sender", "call"));
+        return json.object(namesLane ? Set.of("sender", "lane", content) : Set.of("sender", content));
     }
 
     private static int laneOf(Map<String, JsonNode> draft) throws MalformedException {

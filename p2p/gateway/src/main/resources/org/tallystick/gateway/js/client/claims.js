@@ -13,6 +13,7 @@ import { TRANSACTION_VERSION, transactionId } from './signing.js';
  * @property {'SUCCEEDED' | 'REVERTED' | 'FAILED'} status
  * @property {Uint8Array} [result] of a call that succeeded
  * @property {EncodedRecord} [revert] of a call that reverted
+ * @property {number} [revertedPart] in a batch, the place of the call that reverted, from 0
  * @property {number} [cause] of a call that failed: 1 exception, 2 out of resources, 3 unknown contract
  */
 
@@ -36,7 +37,7 @@ const RECEIPT_VERSION = 1;
 /** The first byte of what is hashed for a node of a Merkle tree or of the state trie. */
 const NodeKind = { LEAF: 0, INNER: 1 };
 const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3 };
-const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3 };
+const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4 };
 const PathEnd = { EMPTY_SUBTREE: 0, OWN_LEAF: 1, OTHER_LEAF: 2 };
 
 /** @param {number} count at least 2 */
@@ -174,11 +175,13 @@ function readRecord(input) {
  * @returns {ClaimedOutcome}
  */
 function readOutcome(input) {
-  switch (input.uint(U8, OutcomeKind.FAILED)) {
+  switch (input.uint(U8, OutcomeKind.REVERTED_IN_BATCH)) {
     case OutcomeKind.SUCCEEDED:
       return { status: 'SUCCEEDED', result: input.bytes(U16) };
     case OutcomeKind.REVERTED:
       return { status: 'REVERTED', revert: readRecord(input) };
+    case OutcomeKind.REVERTED_IN_BATCH:
+      return { status: 'REVERTED', revert: readRecord(input), revertedPart: input.uint(U8) };
     default:
       return { status: 'FAILED', cause: input.uint(U8) };
   }

@@ -58,12 +58,17 @@ import { decode, decodeCall, encode, encodeCall } from './values.js';
  * @property {ContractRecord} call
  * @property {ContractRecord[]} events
  * @property {ContractRecord} [revert]
+ * @property {{call: ContractRecord}[]} [parts] the calls of a batch
+ * @property {number} [revertedPart] the place among them of the one that reverted, from 0
  */
 
 /** @typedef {Proof & TransactionFacts} ProvenTransaction */
 
 /** The namespace of the ledger's own state, in which a schema stands under `s` and the name of its contract. */
 const LEDGER_SPACE = '';
+
+/** The built-in contract that makes several calls, or one that is due. */
+const BATCH = 'batch';
 
 /**
  * @param {Connection} connection
@@ -261,6 +266,22 @@ export class Client {
   }
 
   /**
+   * Makes several calls in one transaction, all or none. Each sees the changes of those before it.
+   * @param {readonly {contract: string, name: string, value?: object}[]} calls 1 to 32; `value` has the fields
+   * @returns {Promise<FinalTransaction>} one that has succeeded; `receipt.parts` has the answers
+   * @throws {LedgerError} as `call` does; after a revert, `revertedPart` is the place of the call, from 0
+   */
+  async callAll(calls) {
+    check(Array.isArray(calls) && calls.length > 0, 'callAll takes a list of at least one {contract, name, value}');
+    const copies = calls.map(({ contract, name, value = {} }) => ({ contract, name, value: snapshot(value, name) }));
+    const parts = [];
+    for (const { contract, name, value } of copies) {
+      parts.push({ contract, call: toHex(encodeCall(await this.schema(contract), name, value)) });
+    }
+    return this.call(BATCH, 'Batch', { calls: parts });
+  }
+
+  /**
    * Sends the same signed transaction until it is final, for at most 150 seconds.
    * @param {SignedTransaction} transaction
    * @returns {Promise<FinalTransaction>} one that has succeeded
@@ -347,15 +368,32 @@ export class Client {
     const transaction = proof.transactions.find((claimed) => claimed.id === id);
     const receipt = proof.receipts.find((claimed) => claimed.id === id);
     checkProven(transaction && receipt, 'the proof is of another transaction');
+    const call = await this.#decodeRecord({ contract: transaction.contract, name: '', data: transaction.call });
     return {
       ...proof,
       id,
       status: receipt.status,
       sender: transaction.sender,
-      call: await this.#decodeRecord({ contract: transaction.contract, name: '', data: transaction.call }),
+      call,
       events: await Promise.all(receipt.events.map((event) => this.#decodeRecord(event))),
       revert: receipt.revert && (await this.#decodeRecord(receipt.revert)),
+      parts: await this.#decodeParts(call),
+      revertedPart: receipt.revertedPart,
     };
+  }
+
+  /**
+   * @param {ContractRecord} call of a transaction
+   * @returns {Promise<{call: ContractRecord}[] | undefined>} undefined unless it is a call of the contract `batch`
+   */
+  async #decodeParts({ contract, name, value }) {
+    if (contract !== BATCH || !value) {
+      return undefined;
+    }
+    /** @type {{contract: string, call: string}[]} */
+    const encoded = name === 'Batch' ? value.calls : [value];
+    const records = encoded.map((part) => ({ contract: part.contract, name: '', data: fromHex(part.call) }));
+    return Promise.all(records.map(async (record) => ({ call: await this.#decodeRecord(record) })));
   }
 
   /**

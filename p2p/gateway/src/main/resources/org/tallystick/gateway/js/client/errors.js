@@ -30,6 +30,7 @@ export function safeText(text) {
  * @property {unknown} [cause]
  * @property {number} [status]
  * @property {ContractRecord} [revert]
+ * @property {number} [revertedPart]
  * @property {string} [id]
  * @property {SignedTransaction} [transaction]
  * @property {Recovery} [recovery]
@@ -55,6 +56,8 @@ export class LedgerError extends Error {
     this.status;
     /** @type {ContractRecord | undefined} the contract's reason with its values, if a call or query has reverted */
     this.revert;
+    /** @type {number | undefined} for several calls in one transaction: the place of the one that reverted, from 0 */
+    this.revertedPart;
     /** @type {string | undefined} the id of a transaction that has reverted or failed, or whose outcome is unknown */
     this.id;
     /** @type {SignedTransaction | undefined} for INDETERMINATE: the transaction to submit again */

@@ -16,6 +16,8 @@ import { LedgerError, check } from './errors.js';
  * @property {ContractRecord[]} events
  * @property {any} [result] the answer of a call that succeeded
  * @property {ContractRecord} [revert] the reason of a call that reverted
+ * @property {{call: ContractRecord, result?: any}[]} [parts] the calls of a batch, each with its answer
+ * @property {number} [revertedPart] the place among them of the one that reverted, from 0
  */
 
 /** @typedef {{id: string, status: string, receipt: Receipt}} FinalTransaction */
@@ -93,7 +95,9 @@ async function sendOnce(connection, { id, body, signatures }) {
     return { id, status, receipt };
   }
   if (receipt) {
-    throw new LedgerError(receipt.revert?.name ?? status, detail, { revert: receipt.revert, id });
+    const { revert, revertedPart } = receipt;
+    const place = revertedPart === undefined ? {} : { revertedPart };
+    throw new LedgerError(revert?.name ?? status, detail, { revert, ...place, id });
   }
   return null;
 }

@@ -111,7 +111,8 @@ function expect(condition, path, expected) {
 function integerCodec(size, offset, toJson, expected = 'a whole number') {
   const limit = 1n << BigInt(8 * size - 1);
   return {
-    write(value, { type }, path) {
+    write(given, { type }, path) {
+      const value = given === 'unlimited' && (type === 'amount' || type === 'long') ? limit - 1n : given;
       const isExact = typeof value !== 'number' || Number.isSafeInteger(value);
       expect(/^-?\d+$/.test(value) && isExact, path, expected);
       const number = BigInt(value);

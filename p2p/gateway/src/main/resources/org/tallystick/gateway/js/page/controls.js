@@ -1,7 +1,7 @@
 // Input controls for the values of any contract, made from its schema.
 import { DURATION } from '../client/scalars.js';
 import { el, fill } from './elements.js';
-import { DECIMAL_SIGN, TIME_UNITS, unitOf } from './formats.js';
+import { DECIMAL_SIGN, TIME_UNITS, UNLIMITED, unitOf } from './formats.js';
 import { session } from './session.js';
 import { findText, phrase, t } from './texts.js';
 import { contentType, fieldsOf, title } from './values.js';
@@ -72,6 +72,14 @@ function textField(name, attributes, { hint, parse = (typed) => typed, suggestio
 }
 
 /**
+ * Whether the name of a field says that it is a limit, so that its form offers "no limit".
+ * @param {ValueType & {name?: string}} type
+ */
+function isLimit({ type, name = '' }) {
+  return type !== 'int' && /^upTo$|^max|limit$/i.test(name);
+}
+
+/**
  * A number in its unit, with a point or a comma. The value counts the smallest parts, such as cents.
  * @param {ValueType} type
  * @param {string} name
@@ -81,17 +89,22 @@ function numberField(type, name) {
   const isAmount = type.type === 'amount';
   const signPattern = isAmount ? '' : '-?';
   const fractionPattern = digits > 0 ? `([.,]\\d{1,${digits}})?` : '';
+  const noLimit = t('common.unlimited');
+  const words = type.type === 'int' ? [] : [noLimit, 'unlimited'];
   const attributes = {
     required: true,
-    pattern: `${signPattern}\\d+${fractionPattern}`,
-    inputmode: isAmount && 'decimal',
+    pattern: [`${signPattern}\\d+${fractionPattern}`, ...words].join('|'),
+    inputmode: isAmount && !isLimit(type) && 'decimal',
   };
   /** @param {string} typed */
   const parse = (typed) => {
+    if (words.includes(typed)) {
+      return UNLIMITED;
+    }
     const [whole, fraction = ''] = typed.split(/[.,]/);
     return String(BigInt(whole + fraction.padEnd(digits, '0')));
   };
-  return textField(name, attributes, { hint: unit, parse });
+  return textField(name, attributes, { hint: unit, parse, suggestions: isLimit(type) ? [[noLimit, noLimit]] : [] });
 }
 
 /**

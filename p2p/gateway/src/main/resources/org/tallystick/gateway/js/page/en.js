@@ -5,7 +5,7 @@ export const EN = {
   'common.none': 'None',
   'common.yes': 'yes',
   'common.no': 'no',
-  'common.unlimited': 'unlimited',
+  'common.unlimited': 'no limit',
   'common.details': 'Details',
   'common.time': 'Time',
   'common.block': 'Block',
@@ -44,6 +44,8 @@ export const EN = {
   'value.allGovernors': 'The governors',
   'value.issuedBy': 'issuer:',
   'value.attachment': '{kind}, kept beside the ledger',
+  'value.keeper': 'The keeper',
+  'value.inCall': 'Call {number}:',
   'value.asked': '{sender} asked: {call}',
 
   // The status of a transaction
@@ -157,6 +159,7 @@ export const EN = {
   'transaction.outcome': 'Outcome',
   'transaction.sender': 'Signed by',
   'transaction.call': 'Call: {name}',
+  'transaction.part': 'Call {number}: {name}',
   'transaction.event': 'Event: {name}',
 
   'account.roles': 'Roles',
@@ -180,6 +183,7 @@ export const EN = {
   'about.access': 'Keeps the roles and the stop button.',
   'about.accounts': 'Changes and recovers the keys of accounts.',
   'about.attachments': 'Registers personal data, and orders its erasure.',
+  'about.batch': 'Makes several calls in one transaction, and calls that are due.',
   'about.governance': 'Carries out what the governors decide.',
   'about.members': 'Admits organisations, nodes and accounts.',
   'about.registry': 'Keeps the versions of the contracts.',

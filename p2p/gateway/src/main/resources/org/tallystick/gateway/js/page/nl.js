@@ -6,7 +6,7 @@ export const NL = {
   'common.none': 'Geen',
   'common.yes': 'ja',
   'common.no': 'nee',
-  'common.unlimited': 'onbeperkt',
+  'common.unlimited': 'geen limiet',
   'common.details': 'Details',
   'common.time': 'Tijd',
   'common.block': 'Blok',
@@ -45,6 +45,8 @@ export const NL = {
   'value.allGovernors': 'Het bestuur',
   'value.issuedBy': 'uitgever:',
   'value.attachment': '{kind}, bewaard naast het grootboek',
+  'value.keeper': 'De termijnbewaker',
+  'value.inCall': 'Opdracht {number}:',
   'value.asked': '{sender} vroeg: {call}',
 
   // The status of a transaction
@@ -162,6 +164,7 @@ export const NL = {
   'transaction.outcome': 'Uitkomst',
   'transaction.sender': 'Ondertekend door',
   'transaction.call': 'Opdracht: {name}',
+  'transaction.part': 'Opdracht {number}: {name}',
   'transaction.event': 'Gebeurtenis: {name}',
 
   'account.roles': 'Rollen',
@@ -185,6 +188,7 @@ export const NL = {
   'about.access': 'Bewaart de rollen en de stopknop.',
   'about.accounts': 'Wijzigt en herstelt de sleutels van accounts.',
   'about.attachments': 'Registreert persoonsgegevens en laat ze wissen.',
+  'about.batch': 'Voert meerdere opdrachten in één transactie uit, en opdrachten waarvan de termijn is verstreken.',
   'about.governance': 'Voert uit wat de bestuurders besluiten.',
   'about.members': 'Laat organisaties, nodes en accounts toe.',
   'about.registry': 'Bewaart de versies van de contracten.',

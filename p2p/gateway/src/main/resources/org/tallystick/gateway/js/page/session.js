@@ -39,6 +39,7 @@ import { t } from './texts.js';
  * @property {Status} status
  * @property {{coming: {name: string, version: number, height: string}[]} | null} [versions] of the contracts
  * @property {string} governorsAccount under which the governors act together
+ * @property {string} keeperAccount the sender of calls that are due
  * @property {Map<string, string>} names by the id of an account
  * @property {Map<string, string>} assets their names by their ids
  */
@@ -100,9 +101,13 @@ export async function readStatus(client) {
   session.status = await client.get('/v1/status');
   session.versions = await versions;
   session.governorsAccount ??= await contractAccount('governance');
+  session.keeperAccount ??= await contractAccount('batch');
 
   session.status.governors.sort((first, second) => first.name.localeCompare(second.name));
-  session.names = new Map([[session.governorsAccount, t('value.allGovernors')]]);
+  session.names = new Map([
+    [session.governorsAccount, t('value.allGovernors')],
+    [session.keeperAccount, t('value.keeper')],
+  ]);
   for (const { account, name } of session.status.governors) {
     session.names.set(account, name);
   }

@@ -17,6 +17,7 @@ export const ABSENT = '–';
 
 const MAX_FIELDS_IN_A_SENTENCE = 4;
 const MAX_EVENTS_IN_A_STORY = 4;
+const MAX_CALLS_IN_A_STORY = 4;
 
 /**
  * An account by its name if it has one, and else by its id.
@@ -245,20 +246,35 @@ export function statusBadge(tone, status) {
 }
 
 /**
- * What a transaction did: its labelled events, or else its call.
- * @param {string} status
- * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert'>} receipt
+ * A call in words, followed by the first calls that it makes.
+ * @param {ContractRecord} call
+ * @param {Receipt['parts']} parts
  * @returns {Child}
  */
-export function story(status, { sender, call, events, revert }) {
+function request(call, parts = []) {
+  const first = parts.slice(0, MAX_CALLS_IN_A_STORY).map((part, place) => [` (${place + 1}) `, sentence(part.call)]);
+  return [sentence(call), first, parts.length > MAX_CALLS_IN_A_STORY && ' …'];
+}
+
+/**
+ * What a transaction did: its labelled events, or else its call.
+ * @param {string} status
+ * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart'>} receipt
+ * @returns {Child}
+ */
+export function story(status, { sender, call, events, revert, parts, revertedPart }) {
   const labelled = events.filter((event) => label(shownSchema(event.contract), event.name));
   if (labelled.length === 0) {
-    const failure = status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', revert && sentence(revert)];
-    return [phrase('value.asked', { sender: accountLink(sender), call: sentence(call) }), failure];
+    const place = revertedPart !== undefined && [phrase('value.inCall', { number: revertedPart + 1 }), ' '];
+    const reason = revert && [place, sentence(revert)];
+    const failure = status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', reason];
+    return [phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) }), failure];
   }
   const sentences = labelled.slice(0, MAX_EVENTS_IN_A_STORY).map((event) => {
-    const isOfProposal = event.contract !== call.contract; // only governance calls other contracts
-    return [sentence(event, { sender: isOfProposal ? session.governorsAccount : sender }), ' '];
+    const isOfProposal = call.contract === 'governance' && event.contract !== call.contract;
+    const caller = isOfProposal ? session.governorsAccount : sender;
+    const isDue = call.contract === 'batch' && call.name === 'RunDue'; // its signer is not the sender of what it runs
+    return [sentence(event, { sender: isDue ? session.keeperAccount : caller }), ' '];
   });
   return [sentences, labelled.length > MAX_EVENTS_IN_A_STORY && '…'];
 }

@@ -41,8 +41,9 @@ export async function contractScreen(_parameters, contract) {
     linksCard(t('contract.tables'), schema, tables),
     linksCard(t('contract.events'), schema, schema.events),
   ];
+  const calls = contract === 'batch' ? [] : schema.calls; // its forms would have the reader sign bytes unread
   const forms = [
-    formsCard(t('contract.calls'), schema, schema.calls, callForm),
+    formsCard(t('contract.calls'), schema, calls, callForm),
     formsCard(t('contract.queries'), schema, schema.queries, queryForm),
   ];
   return {

@@ -3,7 +3,7 @@ import { LedgerError, decodeCall, fromHex } from '../../../tallystick.js';
 import { language } from '../../../words.js';
 import { actionButton, live, output, refresh, secondaryButton } from '../actions.js';
 import { card, disclosure, el, facts, lines, link, note } from '../elements.js';
-import { UNLIMITED, duration, number, time } from '../formats.js';
+import { duration, number, time } from '../formats.js';
 import { send } from '../forms.js';
 import { isSameJson } from '../proofs.js';
 import { isGovernor, read, session, shownSchema } from '../session.js';
@@ -122,7 +122,6 @@ function stateText(text) {
   }
   const tidy = text
     .replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1…')
-    .replaceAll(UNLIMITED, t('common.unlimited'))
     .replaceAll('(none)', ABSENT)
     .replace(/\b[A-Z]\w*\[/g, '[');
   return el('code', tidy);

@@ -1,5 +1,5 @@
 // One transaction: what it did, its proof, and all fields of its call and events.
-import { card, disclosure, el, facts, link } from '../elements.js';
+import { card, disclosure, el, facts, lines, link } from '../elements.js';
 import { blockLink, time } from '../formats.js';
 import { proofCard } from '../proofs.js';
 import { read, session, shownSchema } from '../session.js';
@@ -22,7 +22,7 @@ function unfinishedCard({ id, status, detail }) {
   return card(null, known);
 }
 
-/** @param {Receipt} receipt */
+/** @param {Pick<Receipt, 'call' | 'result'>} answered a transaction, or a call of its batch */
 function answerOf({ call, result }) {
   if (result == null) {
     return null;
@@ -40,7 +40,7 @@ function outcomeCard({ id, status, receipt }) {
     [t('common.time'), time(receipt.time)],
     [t('transaction.sender'), accountLink(receipt.sender, { whole: true })],
     [t('common.contract'), link(`contracts/${contract}`, contract)],
-    [t('common.answer'), answerOf(receipt)],
+    [t('common.answer'), receipt.parts ? null : answerOf(receipt)],
     [t('common.block'), blockLink(receipt.height)],
     [t('common.id'), el('code', id)],
   );
@@ -49,12 +49,31 @@ function outcomeCard({ id, status, receipt }) {
 
 /** @param {FinalTransaction} transaction */
 function transactionProofCard({ id, status, receipt }) {
-  const { sender, call, events, revert, height } = receipt;
+  const { sender, call, events, revert, revertedPart, height } = receipt;
+  const parts = receipt.parts?.map((part) => ({ call: part.call }));
   return proofCard(
-    { status, sender, call, events, revert, height, time: receipt.time },
+    { status, sender, call, parts, events, revert, revertedPart, height, time: receipt.time },
     () => session.client.proveTransaction(id),
     (proof) => el('div', phrase('proof.transaction', { story: story(proof.status, proof) })),
   );
+}
+
+/**
+ * The calls of a batch in their order, each with its fields and its answer.
+ * @param {Receipt} receipt
+ */
+function partsCard({ parts, revertedPart }) {
+  const items = parts?.map((part, place) => {
+    const { contract, name } = part.call;
+    const heading = phrase('transaction.part', { number: place + 1, name: title(null, name) });
+    const known = facts(
+      [t('transaction.outcome'), place === revertedPart ? statusBadge('bad', 'REVERTED') : null],
+      [t('common.contract'), link(`contracts/${contract}`, contract)],
+      [t('common.answer'), answerOf(part)],
+    );
+    return [el('p', el('strong', heading)), known, fields(part.call)];
+  });
+  return items && card(t('contract.calls'), lines(items));
 }
 
 /** @param {Receipt} receipt */
@@ -74,7 +93,12 @@ function detailsCard({ call, events }) {
 export async function transactionScreen(_parameters, id) {
   const transaction = { ...(await read(`transactions/${id}`)), id }; // the id that was asked for is the one to prove
   const content = transaction.receipt
-    ? [outcomeCard(transaction), transactionProofCard(transaction), detailsCard(transaction.receipt)]
+    ? [
+        outcomeCard(transaction),
+        partsCard(transaction.receipt),
+        transactionProofCard(transaction),
+        detailsCard(transaction.receipt),
+      ]
     : unfinishedCard(transaction);
   return { title: t('common.transaction'), content };
 }

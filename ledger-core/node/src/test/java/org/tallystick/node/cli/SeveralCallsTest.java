@@ -1,0 +1,117 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Notebook;
+import org.tallystick.node.Setting;
+import org.tallystick.node.Timer;
+
+/** Several calls or changes in one command, the word for no limit, and the keeper that a node has by its settings. */
+@Timeout(300)
+class SeveralCallsTest {
+    @TempDir
+    private static Path directory;
+
+    private static RunningNode node;
+    private static AccountId account;
+
+    @BeforeAll
+    static void open() {
+        NodeSettings settings = new NodeSettings(
+                "",
+                Map.of(
+                        Setting.DIRECTORY, directory.toString(),
+                        Setting.LISTEN, "127.0.0.1:0",
+                        Setting.DEVELOPMENT, "true"));
+        List<Contract<?>> contracts = List.of(new Notebook(), new Timer());
+        Ledger ledger = settings.builder(contracts).open();
+        ledger.ready().join();
+        node = new RunningNode(ledger, settings, contracts);
+        account = settings.client(ledger).id();
+    }
+
+    @AfterAll
+    static void close() {
+        node.ledger().close();
+    }
+
+    private static String run(String commandLine, Exit expected) {
+        Optional<RunningNode> where = commandLine.startsWith("check-proof") ? Optional.empty() : Optional.of(node);
+        StringWriter output = new StringWriter();
+        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, where)
+                .execute(commandLine.split(" "));
+        assertThat(Exit.values()[code]).as("%s", output).isEqualTo(expected);
+        return output.toString();
+    }
+
+    @Test
+    void aTransactionOfSeveralCallsHasTheirAnswersAndAProofThatShowsEach() {
+        String issue = "token Issue symbol=EUR to=" + account + " amount=100";
+
+        String output = run("call notebook WritePage page=1 text=first + " + issue, Exit.OK);
+
+        assertThat(output).contains("Answer to call 2:").doesNotContain("call 1");
+        run("prove both.proof " + output.replaceFirst("(?s).*transaction (\\w+).*", "$1"), Exit.OK);
+        assertThat(run("check-proof both.proof --genesis genesis.json", Exit.OK))
+                .contains("call 1, of notebook: WritePage[page=1, text=first]", "call 2, of token: Issue[symbol=EUR");
+    }
+
+    @Test
+    void aRevertNamesItsCallAndLeavesNothing() {
+        assertThat(run("call notebook WritePage page=2 text=a + notebook WritePage page=2 text=b", Exit.REJECTED))
+                .contains("call 2: PageTaken");
+
+        assertThat(node.ledger().query(new Notebook.ReadPage(2)).join()).isEmpty();
+    }
+
+    @Test
+    void aStrayPlusAndACallThatMustStandAloneAreExplained() {
+        assertThat(run("call timer Ring +", Exit.USAGE)).contains("between two calls");
+        assertThat(run("propose + epoch", Exit.USAGE)).contains("between two calls");
+        assertThat(run("call timer Ring + registry CancelRelease name=x", Exit.USAGE))
+                .contains("a transaction of its own");
+    }
+
+    @Test
+    void aProposalHasSeveralChangesAndShowsNoLimitInWords() {
+        String grant = "call access GrantToGuest holder.role=payer holder.scope= holder.account=" + account;
+
+        String preview = run("propose --dry-run " + grant + " terms.upTo=unlimited + delay 1h", Exit.OK);
+
+        assertThat(preview).contains("maximum: no limit", "3600000").doesNotContain(Long.toString(Long.MAX_VALUE));
+        LedgerGovernance governance = node.ledger().governance();
+        var inJava = new AccessContract.GrantToGuest(
+                new AccessContract.Holder("payer", account, ""), AccessContract.Terms.UNLIMITED);
+        assertThat(governance
+                        .preview(governance.proposal(inJava), Locale.forLanguageTag("nl"))
+                        .join()
+                        .toString())
+                .contains("maximum: geen limiet", "upTo=geen limiet");
+    }
+
+    @Test
+    void theNodeMakesDueCallsWithoutLendingItsAccount() {
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> node.ledger().query(new Timer.Ringer()).join().equals(Optional.of(BatchContract.KEEPER)));
+    }
+}

@@ -1,0 +1,45 @@
+package org.tallystick.contract.batch;
+
+import java.util.List;
+import java.util.Map;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+
+/**
+ * The calls that need a transaction of their own, because a rule of the ledger looks at the transaction that carries them.
+ *
+ * <ul>
+ *   <li>{@code batch}: there is no nesting, so one look at a batch shows all its calls.
+ *   <li>{@code governance}: a proposal's id is that of its transaction, and a decision makes calls itself.
+ *   <li>{@code registry}: admission takes only calls that change something, and only if they succeed.
+ *   <li>A request for recovery pays in advance for the owner's objection.
+ *   <li>The word of a node is charged to the node's organisation, and erasure receipts cite its transaction.
+ * </ul>
+ */
+final class SoleCalls {
+    private static final List<ContractId> CONTRACTS =
+            List.of(Genesis.BATCH_CONTRACT, Genesis.GOVERNANCE_CONTRACT, Genesis.REGISTRY_CONTRACT);
+
+    private static final Map<String, List<String>> CALLS =
+            Map.of("accounts", List.of("Recover"), "attachments", List.of("CheckIn", "Confirm", "AnchorLog", "Expire"));
+
+    private SoleCalls() {}
+
+    /** Throws {@link IllegalArgumentException} for one of them. */
+    static void requireNone(ContractId contract, Bytes call) {
+        if (CONTRACTS.contains(contract)) {
+            throw needsItsOwn("a call of " + contract);
+        }
+        for (String name : CALLS.getOrDefault(contract.name(), List.of())) {
+            Bytes prefix = Bytes.utf8(name + '\0'); // with which an encoded call begins
+            if (call.size() >= prefix.size() && call.slice(0, prefix.size()).equals(prefix)) {
+                throw needsItsOwn(name + " of " + contract);
+            }
+        }
+    }
+
+    private static IllegalArgumentException needsItsOwn(String call) {
+        return new IllegalArgumentException(call + " cannot stand in a batch; send it in a transaction of its own");
+    }
+}
