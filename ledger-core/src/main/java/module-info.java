@@ -61,6 +61,7 @@ module org.tallystick.core {
             org.tallystick.storage,
             org.tallystick.testkit;
     exports org.tallystick.internal.execution to
+            org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.files to
             org.tallystick.storage;

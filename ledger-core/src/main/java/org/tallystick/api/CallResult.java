@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
@@ -27,8 +26,7 @@ public final class CallResult<R> {
     private final Call<?> call;
     private final ContractCodec codec;
     private final AnswerReader<R> answerReader;
-    /** The codecs of other contracts and versions, which may have reverted the call or emitted events. */
-    private final Function<ContractId, Optional<ContractCodec>> others;
+    private final LedgerState state;
 
     private interface AnswerReader<R> {
         R read(ContractCodec codec, Bytes result) throws MalformedException;
@@ -50,7 +48,7 @@ public final class CallResult<R> {
         this.submitted = Objects.requireNonNull(submitted, "submitted");
         this.call = call;
         this.codec = state.codec(call.getClass());
-        this.others = state::codec;
+        this.state = state;
     }
 
     /**
@@ -89,7 +87,7 @@ public final class CallResult<R> {
         try {
             if (submitted instanceof SubmitResult.Final ended
                     && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
-                throw RevertedException.of(reverted, codec, others);
+                throw RevertedException.of(reverted, codec, state);
             }
             return answerReader.read(codec, submitted.resultOrThrow());
         } catch (MalformedException e) {
@@ -102,19 +100,20 @@ public final class CallResult<R> {
         return submitted.receiptOrThrow();
     }
 
-    /** The events of the call that have records, in order; throws as {@link SubmitResult#receiptOrThrow}. */
+    /** The events of the call whose records this application has, in order; throws as {@link SubmitResult#receiptOrThrow}. */
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receiptOrThrow().events()) {
-            knowing(event.contract(), event.name(), codec, others).ifPresent(known -> events.add(read(known, event)));
+            knowing(event.contract(), event.name(), codec, state).ifPresent(known -> events.add(read(known, event)));
         }
         return events;
     }
 
     /** The codec that knows an event or a reason; the caller's own is preferred. */
-    static Optional<ContractCodec> knowing(
-            ContractId contract, String name, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
-        return own.id().equals(contract) && own.knows(name) ? Optional.of(own) : others.apply(contract);
+    static Optional<ContractCodec> knowing(ContractId contract, String name, ContractCodec own, LedgerState state) {
+        return own.id().equals(contract) && own.knows(name)
+                ? Optional.of(own)
+                : state.codec(contract).filter(other -> other.knows(name));
     }
 
     static Event read(ContractCodec codec, ContractEvent event) {

@@ -6,10 +6,12 @@ import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Receipt;
 
 /** Takes the events of one type out of blocks. */
-record EventFilter<E extends Event>(ContractCodec codec, Class<E> type, Position from, Consumer<FinalEvent<E>> listener)
+record EventFilter<E extends Event>(
+        LedgerState state, ContractId contract, Class<E> type, Position from, Consumer<FinalEvent<E>> listener)
         implements BlockListener {
     @Override
     public void onBlock(FinalBlock block) {
@@ -17,9 +19,11 @@ record EventFilter<E extends Event>(ContractCodec codec, Class<E> type, Position
         for (Receipt receipt : block.receipts()) {
             for (ContractEvent event : receipt.events()) {
                 Position at = new Position(block.height(), index++, Optional.of(block.hash()));
-                if (event.contract().equals(codec.id())
+                if (event.contract().equals(contract)
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {
+                    ContractCodec codec =
+                            state.codec(type); // asked each time, as a release may have defined the name since
                     listener.accept(new FinalEvent<>(type.cast(CallResult.read(codec, event)), at, receipt));
                 }
             }

@@ -110,7 +110,8 @@ public interface Ledger extends AutoCloseable {
      */
     default <E extends Event> Subscription subscribe(
             Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener) {
-        return chain().subscribe(from, new EventFilter<>(state().codec(type), type, from, listener));
+        return chain().subscribe(
+                        from, new EventFilter<>(state(), state().codec(type).id(), type, from, listener));
     }
 
     /**

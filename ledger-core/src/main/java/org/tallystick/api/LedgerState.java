@@ -9,12 +9,14 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.members.Payer;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
@@ -41,10 +43,17 @@ public interface LedgerState {
     }
 
     /**
-     * The schemas in force with their labels, by the contract's name. They also have the events and reasons of earlier versions
-     * that this node carries, so that old receipts can be read.
+     * The schemas in force with their labels, by the contract's name, each {@linkplain ContractSchema#withHistory with all
+     * that its earlier versions had}. They come from the ledger's state, so on every node they read all calls, events,
+     * reasons and attachments that were ever written. The first call after a release reads the store.
      */
     SortedMap<String, SchemaDecoder> schemas();
+
+    /** Every version of a contract that is or was in force, the oldest first; none if the ledger has no such contract. */
+    CompletableFuture<List<Versions.InForce>> versions(ContractId contract);
+
+    /** The schema of one of the {@link #versions}, as it was released; empty for any other, or without records. */
+    CompletableFuture<Optional<ContractSchema>> schema(ContractId contract, int version);
 
     /** Opens the state after the last final block. Waits for a commit that is under way. */
     StateScan scan();
@@ -68,10 +77,12 @@ public interface LedgerState {
      * The codec of the contract that a call, query or event belongs to.
      *
      * @throws IllegalArgumentException when the ledger lists no such contract
+     * @throws org.tallystick.model.LedgerException when a name means something else in this application's classes than on
+     *     the ledger, so that bytes would be misread. Classes of an earlier or a later version are fine.
      */
     ContractCodec codec(Class<?> type);
 
-    /** The codec of the newest version of a contract that this node has; empty when it has none that is made of records. */
+    /** The codec of the newest version of a contract that this node has; empty when it has none with records that agree with the ledger's. */
     Optional<ContractCodec> codec(ContractId contract);
 
     /**

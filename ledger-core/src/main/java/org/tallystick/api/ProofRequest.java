@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import java.util.List;
 import java.util.Objects;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -46,6 +47,26 @@ public record ProofRequest(What what, long sinceEpoch) {
          */
         record AnswerTo(ContractId contract, Bytes query) implements What {}
 
+        /**
+         * The schemas with which some contracts executed a block. A contract without one then is left out.
+         *
+         * @param height of the block
+         * @param contracts at most {@link #MAX_CONTRACTS}
+         */
+        record SchemasAt(long height, List<ContractId> contracts) implements What {
+            /** The most contracts in one request. */
+            public static final int MAX_CONTRACTS = 64;
+
+            /** Copies the list, and checks its size. */
+            public SchemasAt {
+                contracts = List.copyOf(contracts);
+                if (contracts.size() > MAX_CONTRACTS) {
+                    throw new IllegalArgumentException("a proof has the schemas of at most " + MAX_CONTRACTS
+                            + " contracts, not " + contracts.size());
+                }
+            }
+        }
+
         /** That the history up to the block below a height is the beginning of the present one. */
         record HistoryOf(long height) implements What {}
     }
@@ -73,6 +94,14 @@ public record ProofRequest(What what, long sinceEpoch) {
     /** The value of one of the ledger's own keys after the last final block; {@code StateKeys} names them. */
     public static ProofRequest ledgerValue(Bytes key) {
         return new ProofRequest(new What.ValueOf("", key), 0);
+    }
+
+    /**
+     * The schemas with which contracts executed the block at a height, so that a reader without their classes can read
+     * another proof. Each is the value of {@link org.tallystick.codec.StateKeys#schema(ContractId, int)}.
+     */
+    public static ProofRequest schemas(long height, List<ContractId> contracts) {
+        return new ProofRequest(new What.SchemasAt(height, contracts), 0);
     }
 
     /**

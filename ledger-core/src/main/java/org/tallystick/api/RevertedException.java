@@ -3,15 +3,14 @@ package org.tallystick.api;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Reason;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
+import org.tallystick.schema.SchemaDecoder;
 
 /** A contract reverted or failed; the call had no effect. */
 public final class RevertedException extends LedgerException {
@@ -35,38 +34,38 @@ public final class RevertedException extends LedgerException {
         this.text = text;
     }
 
-    /** Of a contract with records. */
-    static RevertedException of(
-            Outcome.Reverted reverted, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
-        return read(reverted, own, others).inCall(reverted.call());
+    /** Of a contract with records. Its words come from the ledger's schema, so the application need not have the record. */
+    static RevertedException of(Outcome.Reverted reverted, ContractCodec own, LedgerState state) {
+        Reason reason = CallResult.knowing(reverted.contract(), reverted.code(), own, state)
+                .flatMap(codec -> read(codec, reverted))
+                .orElse(null);
+        SchemaDecoder decoder = state.schemas().get(reverted.contract().name());
+        return new RevertedException(
+                reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call());
     }
 
     RevertedException inCall(OptionalInt place) {
         return new RevertedException(code, reason, text, place);
     }
 
-    private static RevertedException read(
-            Outcome.Reverted reverted, ContractCodec own, Function<ContractId, Optional<ContractCodec>> others) {
-        ContractCodec called = CallResult.knowing(reverted.contract(), reverted.code(), own, others)
-                .orElse(null);
-        if (called == null) {
-            return new RevertedException(reverted.code(), "contract " + reverted.contract() + ", which was asked");
+    private static Optional<Reason> read(ContractCodec codec, Outcome.Reverted reverted) {
+        try {
+            return Optional.of(codec.reason(reverted));
+        } catch (MalformedException e) {
+            return Optional.empty(); // it holds a value that a later version has added to an enum
+        }
+    }
+
+    /** @param decoder null for a contract without records */
+    private static String describe(Outcome.Reverted reverted, SchemaDecoder decoder, String language) {
+        String plain = "the contract reverted with " + reverted.code() + ": ";
+        if (decoder == null) {
+            return plain + "contract " + reverted.contract() + ", which was asked";
         }
         try {
-            return new RevertedException(
-                    reverted.code(),
-                    called.reason(reverted),
-                    language -> {
-                        try {
-                            return called.schema().describe(reverted, language);
-                        } catch (MalformedException e) {
-                            return reverted.code();
-                        }
-                    },
-                    OptionalInt.empty());
+            return decoder.schema().describe(decoder.reason(reverted), language);
         } catch (MalformedException e) {
-            return new RevertedException(
-                    reverted.code(), "values " + reverted.values().toHex());
+            return plain + "values " + reverted.values().toHex();
         }
     }
 

@@ -30,7 +30,7 @@ final class TypedQuery<R> {
     /** Decodes the answer; throws {@link RevertedException} with the decoded reason when the contract gave none. */
     R answer(QueryResult result) {
         if (result instanceof QueryResult.Reverted reverted && reverted.reason().isPresent()) {
-            throw RevertedException.of(reverted.reason().get(), codec, state::codec);
+            throw RevertedException.of(reverted.reason().get(), codec, state);
         }
         try {
             return codec.answer(query, result.resultOrThrow());

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.IndexedField;
-import org.tallystick.internal.schema.SchemaHistory;
+import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
@@ -167,7 +167,7 @@ public record ContractSchema(
      * @param earlier schemas of the same contract that were in force before this one, oldest first
      */
     public ContractSchema withHistory(List<ContractSchema> earlier) {
-        return earlier.isEmpty() ? this : SchemaHistory.union(earlier, this);
+        return earlier.isEmpty() ? this : SchemaUnion.of(earlier, this);
     }
 
     /** The personal record of a name, or the one that a type such as {@code Attachment<Name>} holds. */

@@ -13,6 +13,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofRequest.What;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -23,9 +24,11 @@ import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.ResourceMeter;
 import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
@@ -83,6 +86,8 @@ public final class ProofMaker {
             return values(request, List.of(HashedKey.of(new StateKey(value.space(), value.key()))));
         } else if (what instanceof What.AnswerTo answer) {
             return values(request, read(answer));
+        } else if (what instanceof What.SchemasAt schemas) {
+            return schemas.height() > head ? above(schemas.height()) : values(request, keysOf(schemas));
         } else if (what instanceof What.HistoryOf older) {
             return older.height() > head ? above(older.height()) : history(request, older.height());
         }
@@ -131,6 +136,20 @@ public final class ProofMaker {
             claims.add(new Claim.Held(key.key().space(), key.key().key(), value, view.prove(key)));
         }
         return about(request, view.head().height(), claims);
+    }
+
+    private Set<HashedKey> keysOf(What.SchemasAt wanted) {
+        Set<HashedKey> keys = new LinkedHashSet<>();
+        for (ContractId contract : wanted.contracts()) {
+            SchemaHistory.versions(view::state, contract).stream()
+                    .filter(version -> version.since() <= wanted.height())
+                    .reduce((older, newer) -> newer)
+                    .map(version -> StateKeys.schema(contract, version.version()))
+                    .map(key -> HashedKey.of(new StateKey(StateKeys.LEDGER, key)))
+                    .filter(key -> view.state(key) != null)
+                    .ifPresent(keys::add);
+        }
+        return keys;
     }
 
     /** The keys that a contract reads for an answer, also for one that it cannot give. */

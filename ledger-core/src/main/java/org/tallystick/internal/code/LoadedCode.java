@@ -30,6 +30,9 @@ public final class LoadedCode {
         return open(code, (constructors, classes) -> {
             Contract<?> contract = construct(constructors, code.settings(), classes);
             requireAsDeclared(code, describe(contract, code));
+            if (contract instanceof RecordContract records) {
+                requireNone(code.mainClass(), UndeclaredWrites.in(code, records));
+            }
             return contract;
         });
     }

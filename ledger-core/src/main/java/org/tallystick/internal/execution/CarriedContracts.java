@@ -213,17 +213,4 @@ public final class CarriedContracts {
     public Optional<ContractCodec> codec(ContractId contract) {
         return Optional.ofNullable(newest.get(contract)).map(RecordContract::codec);
     }
-
-    /** The schemas in force after a block, each with the events and reasons of the earlier versions here. */
-    public List<ContractSchema> schemas(BlockState block) {
-        return reading(block).byId().values().stream()
-                .filter(contract -> contract.asRecords().isPresent())
-                .map(now -> versions(now.id().name())
-                        .filter(version -> version.version() <= now.version())
-                        .flatMap(version -> version.asRecords().stream())
-                        .map(version -> version.codec().schema())
-                        .reduce((older, newer) -> newer.withHistory(List.of(older)))
-                        .orElseThrow())
-                .toList();
-    }
 }

@@ -74,7 +74,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     LedgerNode(NodeSupervisor owner) {
         this.owner = owner;
-        this.state = new NodeState(owner);
+        this.state = new NodeState(owner, owner.node().genesis());
         this.chain = new NodeChain(owner);
         this.lanes = new AccountLanes(this, () -> node().clock(), owner.pauses());
     }

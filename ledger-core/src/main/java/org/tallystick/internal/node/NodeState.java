@@ -1,13 +1,12 @@
 package org.tallystick.internal.node;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.QueryResult;
@@ -16,17 +15,20 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.members.Payer;
-import org.tallystick.contract.registry.Versions;
+import org.tallystick.contract.registry.Versions.InForce;
 import org.tallystick.internal.chain.ChainView;
-import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.state.StateRecords;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Transaction;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
@@ -34,27 +36,34 @@ import org.tallystick.spi.storage.StorageException;
 /** The state of the node that a supervisor has open. */
 final class NodeState implements LedgerState {
     private final NodeSupervisor owner;
-    private Versions versions; // guarded by this, as what follows
-    private SortedMap<String, SchemaDecoder> schemas;
+    private final LedgerSchemas schemas;
 
-    NodeState(NodeSupervisor owner) {
+    NodeState(NodeSupervisor owner, Genesis genesis) {
         this.owner = owner;
+        this.schemas = new LedgerSchemas(genesis);
     }
 
     @Override
-    public synchronized SortedMap<String, SchemaDecoder> schemas() {
-        NodeParts node = owner.node();
-        BlockState head = node.chain().head();
-        if (!head.versions().equals(versions)) {
-            SortedMap<String, SchemaDecoder> all = new TreeMap<>();
-            node.queries()
-                    .contracts()
-                    .schemas(head)
-                    .forEach(schema -> all.put(schema.contract().name(), new SchemaDecoder(schema)));
-            schemas = Collections.unmodifiableSortedMap(all);
-            versions = head.versions();
-        }
-        return schemas;
+    public SortedMap<String, SchemaDecoder> schemas() {
+        return schemas.decoders(owner.node().chain());
+    }
+
+    @Override
+    public CompletableFuture<List<InForce>> versions(ContractId contract) {
+        return read(state -> SchemaHistory.versions(state, contract));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ContractSchema>> schema(ContractId contract, int version) {
+        return read(state -> SchemaHistory.schema(state, contract, version).map(SchemaHistory::parse));
+    }
+
+    private <T> CompletableFuture<T> read(Function<StateReads, T> reader) {
+        return owner.read(node -> node.queries().read(() -> {
+            try (ChainView view = node.chain().view()) {
+                return reader.apply(view::state);
+            }
+        }));
     }
 
     @Override
@@ -79,12 +88,17 @@ final class NodeState implements LedgerState {
 
     @Override
     public ContractCodec codec(Class<?> type) {
-        return owner.node().queries().contracts().codec(type);
+        NodeParts node = owner.node();
+        return schemas.requireAgreement(node.chain(), node.queries().contracts().codec(type));
     }
 
     @Override
     public Optional<ContractCodec> codec(ContractId contract) {
-        return owner.node().queries().contracts().codec(contract);
+        NodeParts node = owner.node();
+        return node.queries()
+                .contracts()
+                .codec(contract)
+                .filter(own -> schemas.conflicts(node.chain(), own).isEmpty());
     }
 
     @Override

@@ -113,6 +113,43 @@ public final class SchemaEvolution {
         }
     }
 
+    /**
+     * Says where the records of a client mean something else than the ledger's. The client's may be of an earlier or a
+     * later version, so either side may lack a name, or values at the end of an enum.
+     */
+    public static List<String> conflicts(ContractSchema ledger, ContractSchema client) {
+        List<String> conflicts = new ArrayList<>();
+        Map<String, FieldType> known = new NamedTypes(ledger).byName();
+        new NamedTypes(client).byName().forEach((name, own) -> {
+            FieldType theirs = known.getOrDefault(name, own);
+            if (!isSameOrGrown(theirs, own) && !isSameOrGrown(own, theirs)) {
+                conflicts.add(definition(own) + " is " + definition(theirs) + " on the ledger");
+            }
+        });
+        conflicts.addAll(conflictingAnswers(ledger.calls(), client.calls()));
+        conflicts.addAll(conflictingAnswers(ledger.queries(), client.queries()));
+        return conflicts.stream().limit(MAX_PROBLEMS).toList();
+    }
+
+    private static List<String> conflictingAnswers(List<Operation> ledger, List<Operation> client) {
+        List<String> conflicts = new ArrayList<>();
+        Map<String, FieldType> known = answers(ledger);
+        for (Operation own : client) {
+            FieldType theirs = known.getOrDefault(own.type().name(), own.answer());
+            if (!reads(theirs, own.answer()) && !reads(own.answer(), theirs)) {
+                conflicts.add(own.type().name() + " answers " + notation(theirs) + " on the ledger, not "
+                        + notation(own.answer()));
+            }
+        }
+        return conflicts;
+    }
+
+    private static Map<String, FieldType> answers(List<Operation> operations) {
+        Map<String, FieldType> answers = new HashMap<>();
+        operations.forEach(operation -> answers.put(operation.type().name(), operation.answer()));
+        return answers;
+    }
+
     private void compareWith(ContractSchema before) {
         String when = " in version " + before.version();
         Map<String, FieldType> oldTypes = new NamedTypes(before).byName();
@@ -151,8 +188,7 @@ public final class SchemaEvolution {
     }
 
     private void compareOperations(String kind, List<Operation> before, List<Operation> now, String when, String why) {
-        Map<String, FieldType> answers = new HashMap<>();
-        now.forEach(operation -> answers.put(operation.type().name(), operation.answer()));
+        Map<String, FieldType> answers = answers(now);
         for (Operation old : before) {
             String what = "the " + kind + " " + old.type().name();
             FieldType answer = answers.get(old.type().name());

@@ -57,7 +57,8 @@ public final class SchemaHistory {
         return schemas;
     }
 
-    private static ContractSchema parse(Bytes json) {
+    /** Reads a schema of the state, which was checked before it got there. */
+    public static ContractSchema parse(Bytes json) {
         try {
             return ContractSchema.parse(json.toUtf8());
         } catch (MalformedException e) {

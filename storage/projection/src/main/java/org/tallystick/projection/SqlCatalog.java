@@ -57,23 +57,36 @@ final class SqlCatalog {
         this.sql = sql;
     }
 
+    /** As {@link #prepare(SqlSession, List, Collection)} without a history; earlier versions of a contract first. */
+    static Map<String, SqlTable> prepare(SqlSession sql, Collection<SchemaDecoder> schemas) throws SQLException {
+        return prepare(sql, List.of(), schemas);
+    }
+
     /**
      * Creates what is missing, and commits.
      *
-     * @param schemas earlier versions of a contract first
+     * @param history every schema in the order in which it came into force. Where two fields want one name, the older gets
+     *     it, so a database that is built later has the names of one that followed every release.
+     * @param schemas with which rows are read
      * @return all tables of the projection by {@link SqlTable.Source#id()}, also those that these schemas lack
      */
-    static Map<String, SqlTable> prepare(SqlSession sql, Collection<SchemaDecoder> schemas) throws SQLException {
+    static Map<String, SqlTable> prepare(
+            SqlSession sql, List<ContractSchema> history, Collection<SchemaDecoder> schemas) throws SQLException {
         sql.begin();
         sql.requireUnicode();
         sql.lockCatalog();
         SqlCatalog catalog = new SqlCatalog(sql);
         catalog.createOwnTables();
         catalog.readNames();
-        catalog.addEvents(
-                SqlTable.OTHER_EVENTS, Optional.empty(), Stream.of(SqlTable.OTHER_CONTRACT, SqlTable.OTHER_NAME));
+        catalog.add(
+                SqlTable.OTHER_EVENTS,
+                Optional.empty(),
+                ofEvents(Stream.of(SqlTable.OTHER_CONTRACT, SqlTable.OTHER_NAME)));
+        for (ContractSchema earlier : history) {
+            catalog.add(new SchemaDecoder(earlier), true);
+        }
         for (SchemaDecoder decoder : schemas) {
-            catalog.add(decoder);
+            catalog.add(decoder, false);
         }
         catalog.addUnused();
         sql.commit();
@@ -117,31 +130,50 @@ final class SqlCatalog {
         }
     }
 
-    private void add(SchemaDecoder decoder) throws SQLException {
-        String contract = decoder.schema().contract().name();
-        for (ContractSchema.Table table : decoder.schema().tables()) {
-            Stream<SqlColumn> fields =
-                    Stream.concat(SqlColumn.of("key", table.key()), SqlColumn.of("value", table.value()));
-            String id = new SqlTable.Source(contract, table.name()).id();
-            add(id, id, Optional.of(decoder), Stream.concat(Stream.of(SqlColumn.HEIGHT), fields));
-        }
-        for (RecordType event : decoder.schema().events()) {
-            String id = new SqlTable.Source(contract, event.name()).id();
-            addEvents(id, Optional.of(decoder), SqlColumn.of("value", event));
+    /** With {@code onlyIfUnnamed}, a table whose fields all have their names costs no statement. */
+    private void add(SchemaDecoder decoder, boolean onlyIfUnnamed) throws SQLException {
+        for (Map.Entry<String, List<SqlColumn>> table :
+                columnsOf(decoder.schema()).entrySet()) {
+            if (!onlyIfUnnamed || !isNamed(table.getKey(), table.getValue())) {
+                add(table.getKey(), Optional.of(decoder), table.getValue());
+            }
         }
     }
 
-    private void addEvents(String id, Optional<SchemaDecoder> decoder, Stream<SqlColumn> fields) throws SQLException {
+    /** The columns of each table and event of a schema, by {@link SqlTable.Source#id()}. */
+    private static Map<String, List<SqlColumn>> columnsOf(ContractSchema schema) {
+        String contract = schema.contract().name();
+        Map<String, List<SqlColumn>> columns = new LinkedHashMap<>();
+        for (ContractSchema.Table table : schema.tables()) {
+            Stream<SqlColumn> fields =
+                    Stream.concat(SqlColumn.of("key", table.key()), SqlColumn.of("value", table.value()));
+            columns.put(
+                    new SqlTable.Source(contract, table.name()).id(),
+                    Stream.concat(Stream.of(SqlColumn.HEIGHT), fields)
+                            .distinct()
+                            .toList());
+        }
+        for (RecordType event : schema.events()) {
+            columns.put(new SqlTable.Source(contract, event.name()).id(), ofEvents(SqlColumn.of("value", event)));
+        }
+        return columns;
+    }
+
+    private static List<SqlColumn> ofEvents(Stream<SqlColumn> fields) {
         Stream<SqlColumn> ofEveryEvent =
                 Stream.of(SqlColumn.HEIGHT, SqlColumn.TIME, SqlColumn.TRANSACTION, SqlColumn.SENDER);
-        String preferred = (id.equals(SqlTable.OTHER_EVENTS) ? "other" : id) + "_events";
-        add(id, preferred, decoder, Stream.concat(ofEveryEvent, fields));
+        return Stream.concat(ofEveryEvent, fields).distinct().toList();
+    }
+
+    private boolean isNamed(String id, List<SqlColumn> fields) {
+        String table = namesIn(TABLES).get(id);
+        return table != null && fields.stream().map(SqlColumn::id).allMatch(namesIn(table)::containsKey);
     }
 
     /** Creates or completes one table. Names are recorded first, because H2 commits with each change of a table. */
-    private void add(String id, String preferred, Optional<SchemaDecoder> decoder, Stream<SqlColumn> wanted)
-            throws SQLException {
-        List<SqlColumn> fields = wanted.distinct().toList();
+    private void add(String id, Optional<SchemaDecoder> decoder, List<SqlColumn> fields) throws SQLException {
+        String stem = id.equals(SqlTable.OTHER_EVENTS) ? "other" : id;
+        String preferred = SqlTable.isLog(id) ? stem + "_events" : stem;
         String table = name(TABLES, id, sql.prefixed(preferred), Set.of());
         Set<String> present = sql.exists(table) ? sql.columnsOf(table) : Set.of();
         if (hasLostAColumn(table, fields, present)) {

@@ -2,6 +2,7 @@ package org.tallystick.projection;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,13 +24,16 @@ import org.tallystick.api.LedgerState.StateEntry;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.registry.Versions.InForce;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.projection.SqlPosition.LoggedBlock;
 import org.tallystick.projection.SqlPosition.Mark;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
@@ -92,7 +96,7 @@ final class SqlWriter {
         rows.flush();
         Map<String, Long> counts = rejected.counts();
         if (!ledger.state().schemas().equals(schemas) || ledger.health() instanceof Health.Failed) {
-            // Some of these blocks may need new schemas, or one of a version that this node lacks.
+            // Some of these blocks may need new schemas.
             sql.rollback();
             return new Step(before, false, counts);
         }
@@ -120,9 +124,25 @@ final class SqlWriter {
             if (sql.exists(sql.prefixed(SqlPosition.TABLE))) {
                 position.read(); // throws for another ledger's database, before anything is added to it
             }
-            tables = SqlCatalog.prepare(sql, inForce.values());
+            tables = SqlCatalog.prepare(sql, history(inForce.keySet()), inForce.values());
             schemas = inForce;
         }
+    }
+
+    /** The schemas of all versions of some contracts, in the order in which they came into force. */
+    private List<ContractSchema> history(Set<String> contracts) {
+        List<InForce> versions = new ArrayList<>();
+        contracts.forEach(name ->
+                versions.addAll(ledger.state().versions(new ContractId(name)).join()));
+        versions.sort(Comparator.comparingLong(InForce::since).thenComparing(InForce::name));
+        List<ContractSchema> history = new ArrayList<>();
+        for (InForce version : versions) {
+            ledger.state()
+                    .schema(new ContractId(version.name()), version.version())
+                    .join()
+                    .ifPresent(history::add);
+        }
+        return history;
     }
 
     /** Writes what follows a mark, and returns the new one. */

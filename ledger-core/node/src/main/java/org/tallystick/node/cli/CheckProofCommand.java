@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
@@ -107,9 +109,8 @@ final class CheckProofCommand {
                 .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
                         + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
         Checkpoint trusted = trusted(genesis);
-        VerificationResult result = LightClient.at(trusted, engine::finalityVerifier)
-                .acceptingRecoveries(recoveries)
-                .verify(read(file));
+        LightClient client = LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
+        VerificationResult result = client.verify(read(file));
         if (result instanceof VerificationResult.Rejected rejected) {
             program.printFailure(
                     "REFUSED",
@@ -122,12 +123,29 @@ final class CheckProofCommand {
         if (nextCheckpointFile != null) {
             Files.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
         }
-        List<String> report = new ProofReport(genesis, trusted, verified)
-                .lines().stream().map(SafeText::line).toList();
+        ProofSchemas schemas = new ProofSchemas(genesis);
+        Optional<String> warning = addSchemasBeside(client, schemas);
+        List<String> report = Stream.concat(
+                        new ProofReport(genesis, trusted, verified, schemas).lines().stream(), warning.stream())
+                .map(SafeText::line)
+                .toList();
         ProofVerdict verdict = ProofVerdict.of(verified);
         program.print(
                 String.join("\n", report) + "\n" + verdict.line, JsonText.object("verdict", verdict, "report", report));
         return verdict.exitCode;
+    }
+
+    /** Adds the schemas that {@code prove} has written beside the proof; returns a warning if they are not proven. */
+    private Optional<String> addSchemasBeside(LightClient client, ProofSchemas schemas) throws IOException {
+        Path beside = ProofSchemas.fileBeside(file);
+        if (!Files.isRegularFile(beside)) {
+            return Optional.empty();
+        }
+        if (client.verify(read(beside)) instanceof VerificationResult.Verified verified) {
+            schemas.addProven(verified.proof());
+            return Optional.empty();
+        }
+        return Optional.of(beside + " proves nothing, so records of later versions are shown as bytes.");
     }
 
     private Checkpoint trusted(Genesis genesis) throws IOException {

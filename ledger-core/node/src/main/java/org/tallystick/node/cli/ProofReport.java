@@ -13,7 +13,6 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.HolderWord;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
 import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -29,7 +28,6 @@ import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
-import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 
@@ -38,9 +36,11 @@ final class ProofReport {
     private final Genesis genesis;
     private final Checkpoint trusted;
     private final VerificationResult.Verified verified;
+    private final ProofSchemas schemas;
     private final List<String> lines = new ArrayList<>();
 
-    ProofReport(Genesis genesis, Checkpoint trusted, VerificationResult.Verified verified) {
+    ProofReport(Genesis genesis, Checkpoint trusted, VerificationResult.Verified verified, ProofSchemas schemas) {
+        this.schemas = schemas;
         this.trusted = trusted;
         this.genesis = genesis;
         this.verified = verified;
@@ -187,19 +187,8 @@ final class ProofReport {
         }
     }
 
-    /** Reads the records of a contract with the schema that the genesis has. */
     private Optional<SchemaDecoder> decoder(String contract) {
-        if (contract.equals(TokenContract.ID.name())) {
-            return Optional.of(new SchemaDecoder(new TokenContract().codec().schema()));
-        } else if (contract.equals(BatchContract.ID.name())) {
-            return Optional.of(new SchemaDecoder(new BatchContract().codec().schema()));
-        }
-        return genesis.contracts().stream()
-                .filter(listed ->
-                        listed.id().name().equals(contract) && listed.schema().size() > 0)
-                .findFirst()
-                .flatMap(listed -> read(() ->
-                        new SchemaDecoder(ContractSchema.parse(listed.schema().toUtf8()))));
+        return schemas.decoder(contract);
     }
 
     private interface Reading<T> {

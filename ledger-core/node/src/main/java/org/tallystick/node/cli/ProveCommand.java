@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.proof.Proof;
 import org.tallystick.schema.ContractSchema;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,9 +44,36 @@ final class ProveCommand implements Remote {
         if (!(result instanceof ProofResult.Made made)) {
             throw Exit.REJECTED.because("there is no proof: " + reason(result));
         }
-        OwnerOnlyFile.create(file, made.proof().toBytes().toArray(), JdkProvider.random());
-        return Reply.ok(file + " has the proof. tallystick check-proof says what it proves.")
-                .with("file", file);
+        Optional<Proof> schemas = schemasFor(made.proof(), node.ledger());
+        write(file, made.proof());
+        String text = file + " has the proof. tallystick check-proof says what it proves.";
+        if (schemas.isEmpty()) {
+            return Reply.ok(text).with("file", file);
+        }
+        Path beside = ProofSchemas.fileBeside(file);
+        write(beside, schemas.get());
+        return Reply.ok(text + " Keep " + beside + " beside it: that proves the schemas with which it is read.")
+                .with("file", file)
+                .with("schemas", beside);
+    }
+
+    private static void write(Path to, Proof proof) throws IOException {
+        OwnerOnlyFile.create(to, proof.toBytes().toArray(), JdkProvider.random());
+    }
+
+    /** The proof of the schemas that a reader cannot take from the genesis, if there are any. */
+    private Optional<Proof> schemasFor(Proof proof, Ledger ledger) {
+        long height = proof.subject().height();
+        List<ContractId> released = ProofSchemas.contractsIn(proof).stream()
+                .filter(contract -> ledger.state().versions(contract).join().stream()
+                        .anyMatch(version -> version.since() > 1 && version.since() <= height))
+                .limit(ProofRequest.What.SchemasAt.MAX_CONTRACTS)
+                .toList();
+        if (released.isEmpty()) {
+            return Optional.empty();
+        }
+        ProofRequest request = ProofRequest.schemas(height, released).since(sinceEpoch);
+        return Optional.of(ledger.prove(request).join().resultOrThrow());
     }
 
     private ProofRequest request(RunningNode node) throws MalformedException {

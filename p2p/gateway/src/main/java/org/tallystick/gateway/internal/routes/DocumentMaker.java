@@ -71,7 +71,8 @@ final class DocumentMaker {
     /** A final transaction, with the time of its block if that is known. */
     TransactionDocument transaction(Transaction body, Receipt receipt, Optional<Instant> time) {
         Outcome outcome = receipt.outcome();
-        Optional<RecordValue> call = schemas.tryToRead(body.contract().name(), decoder -> decoder.call(body.call()));
+        Optional<RecordValue> call = schemas.tryToRead(body.contract().name(), decoder -> decoder.call(body.call()))
+                .filter(read -> !wasMalformed(outcome));
         ReceiptDocument document = new ReceiptDocument(
                 receipt.height(),
                 receipt.index(),
@@ -86,6 +87,13 @@ final class DocumentMaker {
                 revertedPartOf(outcome));
         return new TransactionDocument(
                 receipt.transactionId(), standingOf(outcome), detailOf(outcome), Optional.of(document));
+    }
+
+    /** Bytes that were no call in their block stay none, even if a later version has a call that they fit. */
+    private static boolean wasMalformed(Outcome outcome) {
+        return outcome instanceof Outcome.Reverted reverted
+                && reverted.call().isEmpty()
+                && reverted.code().equals("malformed-call");
     }
 
     private List<PartDocument> partsOf(Transaction body, Outcome outcome) {

@@ -39,7 +39,8 @@ public final class ProofRoutes {
                         .answerBytes(request -> proveState(request.parameters())),
                 proof("/v1/proofs/schemas/{contract}")
                         .id("proveSchema")
-                        .summary("A proof file that a contract has a schema")
+                        .summary("A proof file that a contract has a schema, or had one at a height")
+                        .query("since", "height")
                         .access(RouteAccess.CLIENT)
                         .answerBytes(request -> proveSchema(request.parameters())));
     }
@@ -64,7 +65,11 @@ public final class ProofRoutes {
 
     private Bytes proveSchema(RequestParameters parameters) {
         ContractId contract = new ContractId(parameters.get("contract"));
-        return prove(ProofRequest.ledgerValue(StateKeys.schema(contract)), parameters);
+        ProofRequest request = parameters
+                .number("height", 0, Long.MAX_VALUE)
+                .map(height -> ProofRequest.schemas(height, List.of(contract)))
+                .orElseGet(() -> ProofRequest.ledgerValue(StateKeys.schema(contract)));
+        return prove(request, parameters);
     }
 
     private Bytes prove(ProofRequest claim, RequestParameters parameters) {

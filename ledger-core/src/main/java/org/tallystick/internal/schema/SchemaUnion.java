@@ -17,31 +17,31 @@ import org.tallystick.schema.RecordType;
  * Joins the schemas of a contract's versions into one that reads what any of them wrote. This relies on {@link
  * SchemaEvolution}: the latest type of a name reads all values of its earlier types.
  */
-public final class SchemaHistory {
+public final class SchemaUnion {
     private final List<ContractSchema> versions;
     private final Map<String, FieldType> latest = new HashMap<>();
     private final Map<String, RecordType> renewed = new HashMap<>();
 
-    private SchemaHistory(List<ContractSchema> versions) {
+    private SchemaUnion(List<ContractSchema> versions) {
         this.versions = versions;
         versions.forEach(version -> latest.putAll(new NamedTypes(version).byName()));
     }
 
     /** See {@link ContractSchema#withHistory}. */
-    public static ContractSchema union(List<ContractSchema> earlier, ContractSchema last) {
+    public static ContractSchema of(List<ContractSchema> earlier, ContractSchema last) {
         List<ContractSchema> versions = new ArrayList<>(earlier);
         versions.add(last);
-        SchemaHistory history = new SchemaHistory(versions);
+        SchemaUnion union = new SchemaUnion(versions);
         return new ContractSchema(
                 last.contract(),
                 last.version(),
-                history.operations(ContractSchema::calls),
-                history.operations(ContractSchema::queries),
-                history.records(ContractSchema::events),
-                history.records(ContractSchema::reasons),
+                union.operations(ContractSchema::calls),
+                union.operations(ContractSchema::queries),
+                union.records(ContractSchema::events),
+                union.records(ContractSchema::reasons),
                 last.tables(), // no table is ever dropped
-                history.personal(),
-                history.labels());
+                union.personal(),
+                union.labels());
     }
 
     private List<Operation> operations(Function<ContractSchema, List<Operation>> part) {
