@@ -137,6 +137,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>copy-forms-of-generated-java</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>org.apache.httpcomponents:httpmime:4.5.14</artifact>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Generated code needs TypeScript 4.9 or later; Debian 12 has 4.8. -->
             <id>unpack-typescript</id>
             <phase>process-test-resources</phase>

@@ -50,6 +50,7 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.contract to
+            org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Deposit;
 import org.tallystick.contract.PersonalCodec;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
@@ -18,6 +19,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Disclosure;
 
 /**
@@ -91,10 +93,77 @@ public interface LedgerAttachments extends LedgerService {
             Optional<String> problem) {}
 
     /**
+     * A personal record to deposit, for a program that has its schema and not its class.
+     *
+     * @param kind the name of the record
+     * @param className that of its retention class
+     * @param fields in the record's order; each is a blob, or JSON that the caller has checked against the schema
+     * @param subject whom it is about; by default the sender
+     * @param organisation the responsible one; by default that of this node
+     * @param replaces the commitment of the version that it rectifies
+     * @param random the depositor's contribution to the salts, which are sound if this or the node's is random and secret
+     */
+    record DepositDraft(
+            String kind,
+            String className,
+            List<Part> fields,
+            Optional<AccountId> subject,
+            Optional<String> organisation,
+            Optional<Hash> replaces,
+            Hash random) {
+        /** Copies the list. */
+        public DepositDraft {
+            fields = List.copyOf(fields);
+        }
+
+        /** Without what must not reach a log. */
+        @Override
+        public String toString() {
+            return kind;
+        }
+    }
+
+    /**
+     * An attachment that is in custody.
+     *
+     * @param deposit for the call that names it
+     * @param random this node's contribution to the salts. With it the depositor can compute the commitment; it is as secret as
+     *     the data, and no erasure reaches it
+     */
+    record Deposited(Deposit deposit, Hash random) {
+        /** Without the secret. */
+        @Override
+        public String toString() {
+            return deposit.toString();
+        }
+    }
+
+    /** A deposit was made at a node that does not hold its class. Nothing is stored; a holder's node can take it. */
+    final class NotAHolderException extends LedgerException {
+        private static final long serialVersionUID = 1L;
+
+        /** With the class and what to do. */
+        public NotAHolderException(String message) {
+            super(message);
+        }
+    }
+
+    /**
      * Stores an attachment here and collects custody; {@link AccountClient#call(org.tallystick.contract.Call)} does this by itself.
      * This node must be a holder of its class. What no final call names is removed after an hour.
      */
     CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment);
+
+    /**
+     * The same without the record's class. Fails with {@link NotAHolderException}; with {@link RevertedException} if the
+     * organisation has no such class; and with {@link LedgerBusyException} if a quota is used up or too few holders answer.
+     *
+     * @param sender an account that the application has authenticated; only it can name the attachment in a call
+     */
+    CompletableFuture<Deposited> deposit(AccountId sender, DepositDraft draft);
+
+    /** Whether this node has an attachment that no final call has named yet; never blocks. */
+    boolean isUnnamed(Hash commitment);
 
     /**
      * Opens an attachment, and logs that.

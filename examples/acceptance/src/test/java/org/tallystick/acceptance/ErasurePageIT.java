@@ -6,6 +6,7 @@ import static org.tallystick.projection.Town.FAMILY;
 import static org.tallystick.projection.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -31,7 +33,7 @@ import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
-/** Erasure orders on the page, in Chromium. */
+/** Personal data and erasure orders on the page, in Chromium. */
 class ErasurePageIT extends InBrowser {
     @TempDir
     private Path directory;
@@ -46,6 +48,21 @@ class ErasurePageIT extends InBrowser {
         page.waitForSelector("main .note h2");
         page.evaluate("location.hash = '#/data'");
         return page;
+    }
+
+    /** Fills in the form of a call with personal data, and sends it. */
+    private void deposit(Page page, String name, String button, String outcome) throws IOException {
+        page.evaluate("location.hash = '#/contracts/grants'");
+        Locator form = page.locator("details:has(> summary:text-is('Prove'))");
+        form.locator("summary").first().click();
+        form.locator("input").first().fill("Saartje");
+        form.locator("[type=file]").setInputFiles(Files.writeString(directory.resolve("scan.pdf"), "%PDF"));
+        form.locator("details summary").click();
+        form.getByText(button).click();
+        see(page, outcome);
+        inspect(page, name);
+        assertThat(page.context().storageState(new BrowserContext.StorageStateOptions().setIndexedDB(true)))
+                .doesNotContain("Saartje");
     }
 
     private static void orderErasure(Ledger ledger) {
@@ -67,7 +84,7 @@ class ErasurePageIT extends InBrowser {
     }
 
     @Test
-    void aControllerCallsOffAPendingOrder() throws IOException {
+    void aControllerCallsOffAPendingOrderAndDepositsWithAForm() throws IOException {
         InMemoryAttachments attachments = new InMemoryAttachments();
         SqlProjection lists = SqlProjection.embedded(directory);
         try (Ledger ledger = Town.node(directory)
@@ -85,6 +102,15 @@ class ErasurePageIT extends InBrowser {
                     .click();
             see(page, "Order 1: called off");
             inspect(page, "called-off-en-1280");
+            deposit(phone, "deposit-nl-360", "Onderteken en verstuur", "Definitief in blok");
+            deposit(page, "deposit-en-1280", "Sign and send", "Final in block");
+            assertThat(ledger.attachments().about(Town.id(MUNICIPALITY), Optional.empty()))
+                    .map(holding -> holding.entry().commitment())
+                    .map(id -> ledger.attachments()
+                            .read(id, Town.id(MUNICIPALITY), "")
+                            .as(Grants.Bill.class)
+                            .name())
+                    .containsExactly("Saartje", "Saartje");
             browser.contexts().forEach(BrowserContext::close);
         }
         assertThat(errors).isEmpty();

@@ -89,8 +89,10 @@ class GeneratedClientsIT {
                             .toList());
         }
         Path annotations = TOOLS.resolve("jakarta.annotation-api.jar");
+        Path forms = TOOLS.resolve("httpmime.jar");
         // The generator's jar also has the Jackson that its clients need.
-        String classPath = String.join(File.pathSeparator, "classes", annotations.toString(), GENERATOR.toString());
+        String classPath = String.join(
+                File.pathSeparator, "classes", annotations.toString(), forms.toString(), GENERATOR.toString());
         run("javac -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -d classes @sources -cp", classPath);
         assertThat(run("java -XX:TieredStopAtLevel=1 -cp", classPath, "UseGenerated"))
                 .contains("all values came back");

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.ReaderStatement;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
+import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** Node and Chromium reach a gateway through nginx with TLS: set up as the project recommends, and set up carelessly. */
 class NginxIT extends InBrowser {
@@ -92,7 +97,14 @@ class NginxIT extends InBrowser {
         Files.writeString(site.resolve("index.html"), "<!doctype html><h1>Another site</h1><div id=app></div>");
         copy(VUE, site.resolve("vue.mjs"));
         URI gateway = URI.create("http://127.0.0.1:" + gatewayPort);
-        ClientFiles.install(gateway, site, "proxies.test.mjs", "objects.test.mjs", "shop.mjs", "support.mjs");
+        ClientFiles.install(
+                gateway,
+                site,
+                "proxies.test.mjs",
+                "objects.test.mjs",
+                "attachments.test.mjs",
+                "shop.mjs",
+                "support.mjs");
     }
 
     private static Ledger node(String name, int port) {
@@ -103,7 +115,9 @@ class NginxIT extends InBrowser {
                 .allowOrigin(URI.create(careless))
                 .trustedProxy("127.0.0.1")
                 .publicScope("");
+        InMemoryAttachments attachments = new InMemoryAttachments();
         Ledger node = Town.node(directory.resolve(name), new AwkwardNames.Api())
+                .attachments(attachments, attachments)
                 .service(SqlProjection.embedded(directory.resolve(name)))
                 .service(gateway)
                 .open();
@@ -165,6 +179,29 @@ class NginxIT extends InBrowser {
     @Test
     void theClientWorksOrSaysWhyNotWhateverTheProxyDoes() throws Exception {
         assertThat(run("node", "proxies.test.mjs")).contains("fail 0");
+    }
+
+    @Test
+    void theClientAndCurlDepositThroughTheShippedConfigurationWithoutATemporaryFile() throws Exception {
+        Town.decide(
+                ledger,
+                new SetClass(
+                        new DataClass("Town hall", "benefits"),
+                        1,
+                        0,
+                        List.of(ledger.nodeId().key())));
+        assertThat(run("node", "attachments.test.mjs")).contains("fail 0");
+        String token = ReaderStatement.sign(
+                        ledger.chainId(),
+                        URI.create(shipped),
+                        Town.id(Town.FAMILY),
+                        Instant.now().plusSeconds(300),
+                        Town.FAMILY)
+                .token();
+        String curl = "curl --silent --cacert $NODE_EXTRA_CA_CERTS -H 'Authorization: Bearer " + token
+                + "' -F name=Saartje -F scan=@vue.mjs $SHIPPED/v1/deposits/grants/Bill";
+        assertThat(run("bash", "-c", curl)).contains("\"commitment\"");
+        assertThat(nginx.log()).doesNotContain("temporary file");
     }
 
     @Test

@@ -119,25 +119,40 @@ public final class AttachmentService implements LedgerAttachments {
     public CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment) {
         String responsible =
                 attachment.draft().flatMap(Attachment.Undeposited::organisation).orElse("");
-        CompletableFuture<Void> deposited = parts.runtime()
-                .request(() -> deposits.add(responsible, sender, () -> depositInTurn(sender, attachment)));
+        return enqueue(responsible, sender, () -> depositInTurn(sender, attachment));
+    }
+
+    @Override
+    public CompletableFuture<Deposited> deposit(AccountId sender, DepositDraft draft) {
+        return enqueue(draft.organisation().orElse(""), sender, () -> depositor.deposit(sender, draft));
+    }
+
+    /** Queues a deposit; the application gets the outcome on a thread for callbacks. */
+    private <T> CompletableFuture<T> enqueue(String responsible, AccountId sender, Steps.FirstStep<T> deposit) {
+        Steps.FirstStep<T> translated = () -> Steps.start(deposit)
+                .exceptionallyCompose(Steps.catching(IOException.class, failure -> failedFuture(unavailable(failure))));
+        CompletableFuture<T> deposited = parts.runtime().request(() -> deposits.add(responsible, sender, translated));
         if (deposited.isDone()) {
             return deposited;
         }
-        CompletableFuture<Void> answer = new CompletableFuture<>();
-        deposited.whenCompleteAsync((nothing, failure) -> Steps.settle(answer, null, failure), callbacks);
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        deposited.whenCompleteAsync((value, failure) -> Steps.settle(answer, value, failure), callbacks);
         return answer;
     }
 
-    private CompletableFuture<Void> depositInTurn(AccountId sender, Attachment<?> attachment) {
+    private CompletableFuture<Void> depositInTurn(AccountId sender, Attachment<?> attachment) throws IOException {
         Optional<Attachment.Undeposited> draft = attachment.draft();
         if (draft.isEmpty()) {
             return Steps.done();
         }
         return depositor
-                .deposit(sender, draft.get())
-                .thenAccept(attachment::deposited)
-                .exceptionallyCompose(Steps.catching(IOException.class, failure -> failedFuture(unavailable(failure))));
+                .deposit(sender, Depositor.draftOf(draft.get()))
+                .thenAccept(made -> attachment.deposited(made.deposit()));
+    }
+
+    @Override
+    public boolean isUnnamed(Hash commitment) {
+        return unnamed.all().contains(commitment);
     }
 
     @Override

@@ -5,6 +5,9 @@ import static org.tallystick.internal.attachment.Steps.compute;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.LedgerAttachments.DepositDraft;
+import org.tallystick.api.LedgerAttachments.Deposited;
+import org.tallystick.api.LedgerAttachments.NotAHolderException;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
@@ -19,7 +22,6 @@ import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
-import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
@@ -40,18 +42,36 @@ final class Depositor {
         this.pace = parts.limiter().newPace();
     }
 
-    CompletableFuture<Deposit> deposit(AccountId sender, Attachment.Undeposited draft) {
-        String responsible = draft.organisation().orElseGet(this::ownOrganisation);
-        DataClass dataClass = new DataClass(
-                responsible,
-                draft.value().getClass().getAnnotation(Personal.class).value());
+    /** The draft of a value of a Java class. */
+    static DepositDraft draftOf(Attachment.Undeposited given) throws IOException {
+        Class<?> type = given.value().getClass();
+        try {
+            return new DepositDraft(
+                    type.getSimpleName(),
+                    type.getAnnotation(Personal.class).value(),
+                    PersonalCodec.of(type).parts(given.value()),
+                    given.subject(),
+                    given.organisation(),
+                    given.replaces(),
+                    Hash.ZERO);
+        } catch (MalformedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    CompletableFuture<Deposited> deposit(AccountId sender, DepositDraft draft) {
+        DataClass dataClass = new DataClass(draft.organisation().orElseGet(this::ownOrganisation), draft.className());
         return consent.rulesOnce(dataClass, rules -> isHolder(rules) && hasEnoughHolders(rules, dataClass))
                 .thenCompose(rules -> {
                     requireHolders(rules, dataClass);
+                    Hash random = parts.store().salts().next();
+                    SaltSource salts = SaltSource.derivedFrom(draft.random(), random);
                     return parts.lease()
                             .whenCurrent()
-                            .thenApply(compute(current -> store(termsOf(sender, draft, dataClass), draft.value())))
-                            .thenCompose(unsigned -> collectCustody(unsigned, rules));
+                            .thenApply(
+                                    compute(current -> store(termsOf(sender, draft, dataClass), draft.fields(), salts)))
+                            .thenCompose(unsigned -> collectCustody(unsigned, rules))
+                            .thenApply(deposit -> new Deposited(deposit, random));
                 });
     }
 
@@ -71,7 +91,7 @@ final class Depositor {
     private void requireHolders(ClassRules rules, DataClass dataClass) {
         String name = dataClass.name() + " of " + dataClass.organisation();
         if (!isHolder(rules)) {
-            throw new LedgerException(
+            throw new NotAHolderException(
                     "this node is no holder of " + name + "; send the call through one" + adviceOnConsent(rules));
         } else if (!rules.invited().isEmpty() && !hasEnoughHolders(rules, dataClass)) {
             throw new LedgerBusyException("too few nodes hold " + name + adviceOnConsent(rules));
@@ -88,9 +108,9 @@ final class Depositor {
                 + " LedgerBuilder.holdFor)";
     }
 
-    private DepositTerms termsOf(AccountId sender, Attachment.Undeposited draft, DataClass dataClass) {
+    private DepositTerms termsOf(AccountId sender, DepositDraft draft, DataClass dataClass) {
         return new DepositTerms(
-                draft.value().getClass().getSimpleName(),
+                draft.kind(),
                 dataClass,
                 draft.subject().orElse(sender),
                 sender,
@@ -99,28 +119,18 @@ final class Depositor {
     }
 
     /** Writes the file, and returns its deposit without signatures. */
-    private Deposit store(DepositTerms terms, Record value) throws IOException {
+    private Deposit store(DepositTerms terms, List<Part> fields, SaltSource salts) throws IOException {
         UnnamedDeposits.Origin origin =
                 new UnnamedDeposits.Origin(new NodeId(parts.register().self()), terms.depositor());
         unnamed.requireQuota(origin);
-        List<Part> fields = fieldsOf(value);
         AttachmentContent content = parts.files()
                 .put(
                         ownOrganisation(),
                         terms.validUntil(),
                         parts.runtime()::requireOpen,
-                        out -> AttachmentContent.write(
-                                terms.hash(), fields, parts.store().salts(), out));
+                        out -> AttachmentContent.write(terms.hash(), fields, salts, out));
         unnamed.add(content.commitment(), origin);
         return new Deposit(terms, content.root(), List.of());
-    }
-
-    private static List<Part> fieldsOf(Record value) throws IOException {
-        try {
-            return PersonalCodec.of(value.getClass()).parts(value);
-        } catch (MalformedException e) {
-            throw new IOException(e.getMessage(), e);
-        }
     }
 
     private CompletableFuture<Deposit> collectCustody(Deposit unsigned, ClassRules rules) {

@@ -1,6 +1,10 @@
 package org.tallystick.internal.attachment;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
@@ -14,4 +18,15 @@ public interface SaltSource {
     SaltSource SECURE = () -> Hash.of(AesGcm.random(Hash.SIZE));
 
     Hash next();
+
+    /** The salts of one attachment's fields, in order. They are sound if either contribution is, and one tells nothing of another. */
+    static SaltSource derivedFrom(Hash ofDepositor, Hash ofNode) {
+        AtomicInteger field = new AtomicInteger();
+        return () -> Sha256.hash(new CanonicalWriter(96)
+                .raw(Bytes.utf8("tallystick/salts"))
+                .hash(ofDepositor)
+                .hash(ofNode)
+                .u8(field.getAndIncrement())
+                .toArray());
+    }
 }

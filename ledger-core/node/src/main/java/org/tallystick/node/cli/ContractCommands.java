@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,11 +11,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Deposit;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.contract.PersonalParts;
 import org.tallystick.internal.schema.JsonValueReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -56,7 +60,7 @@ final class ContractCommands {
                 throws MalformedException {
             SchemaDecoder decoder = node.decoder(words.isEmpty() ? "" : words.get(0));
             String name = words.size() > 1 ? words.get(1) : "";
-            ContractSchema.Operation operation = operationNamed(name, kind.apply(decoder.schema()));
+            ContractSchema.Operation operation = operationNamed(name, decoder.schema(), kind.apply(decoder.schema()));
             Map<String, String> given = fieldsByPath(words.subList(2, words.size()));
             try {
                 RecordValue value = (RecordValue) take("", operation.type(), given);
@@ -66,7 +70,7 @@ final class ContractCommands {
                 }
                 return new Typed(decoder, operation, value);
             } catch (IllegalArgumentException e) {
-                throw Exit.USAGE.because(e.getMessage() + "; write " + usage(operation));
+                throw Exit.USAGE.because(e.getMessage() + "; write " + usage(decoder.schema(), operation));
             }
         }
 
@@ -99,7 +103,8 @@ final class ContractCommands {
         return parts;
     }
 
-    private static ContractSchema.Operation operationNamed(String name, List<ContractSchema.Operation> operations) {
+    private static ContractSchema.Operation operationNamed(
+            String name, ContractSchema schema, List<ContractSchema.Operation> operations) {
         for (ContractSchema.Operation operation : operations) {
             if (operation.type().name().equalsIgnoreCase(name)) {
                 return operation;
@@ -107,7 +112,7 @@ final class ContractCommands {
         }
         throw Exit.USAGE.because(
                 "name one of these:",
-                operations.stream().map(ContractCommands::usage).toList());
+                operations.stream().map(operation -> usage(schema, operation)).toList());
     }
 
     /** The values by path. The path of the whole record is empty, so that of a field begins with a dot: {@code .a.b}. */
@@ -145,33 +150,35 @@ final class ContractCommands {
             throw new IllegalArgumentException(fieldName(path) + " is missing");
         }
         try {
-            return isJson(type) ? JsonValueReader.read(type, JsonText.parse(text)) : ValueJson.parse(type, text);
+            return PersonalParts.hasParts(type)
+                    ? JsonValueReader.read(type, JsonText.parse(text))
+                    : ValueJson.parse(type, text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(fieldName(path) + ": " + e.getMessage(), e);
         }
     }
 
-    private static boolean isJson(FieldType type) {
-        return type instanceof RecordType || type instanceof FieldType.Sequence || type instanceof FieldType.Variant;
-    }
-
-    private static String usage(ContractSchema.Operation operation) {
-        return operation.type().name() + usage("", operation.type());
+    private static String usage(ContractSchema schema, ContractSchema.Operation operation) {
+        return operation.type().name() + usage(schema, "", operation.type());
     }
 
     /** The fields at and below a path as {@code FIELD=PLACEHOLDER}, each after a space. */
-    private static String usage(String path, FieldType type) {
-        if (type instanceof RecordType record) {
+    private static String usage(ContractSchema schema, String path, FieldType type) {
+        if (type instanceof RecordType record
+                && schema.personalRecord(record.name()).isPresent()) {
+            return PersonalWords.usage(
+                    fieldName(path), schema.personalRecord(record.name()).get());
+        } else if (type instanceof RecordType record) {
             return record.fields().stream()
-                    .map(field -> usage(path + "." + field.name(), field.type()))
+                    .map(field -> usage(schema, path + "." + field.name(), field.type()))
                     .collect(Collectors.joining());
         } else if (type instanceof FieldType.Maybe maybe) {
-            return " [" + usage(path, maybe.of()).strip() + "]";
+            return " [" + usage(schema, path, maybe.of()).strip() + "]";
         }
         return " " + fieldName(path) + "=" + placeholder(type);
     }
 
-    private static String placeholder(FieldType type) {
+    static String placeholder(FieldType type) {
         if (type instanceof FieldType.Choice choice) {
             return String.join("|", choice.values());
         } else if (type instanceof FieldType.Basic basic) {
@@ -181,7 +188,7 @@ final class ContractCommands {
                 case DURATION -> "PnDTnHnMnS";
                 default -> basic.name();
             };
-        } else if (isJson(type)) {
+        } else if (PersonalParts.hasParts(type)) {
             return "JSON";
         }
         return type instanceof FieldType.Data ? "HEX" : "TEXT";
@@ -209,14 +216,26 @@ final class ContractCommands {
         @CommandLine.Mixin
         private RunningNode.Signing signing;
 
-        @Parameters(paramLabel = WORDS, hideParamSyntax = true, description = HELP)
+        @CommandLine.ParentCommand
+        private Tallystick program;
+
+        @Parameters(
+                paramLabel = WORDS,
+                hideParamSyntax = true,
+                description = {
+                    HELP,
+                    "@FILE stands for its lines FIELD=VALUE, and @- for those of the standard input. Give personal data that way."
+                })
         private List<String> words = new ArrayList<>();
 
         @Override
         public Reply run(RunningNode node) throws MalformedException {
+            for (List<String> ofCall : splitAtPlus(words)) {
+                typed(node, ofCall, draft -> PersonalWords.PLACEHOLDER); // nothing is deposited unless all fit
+            }
             List<Typed> calls = new ArrayList<>();
             for (List<String> ofCall : splitAtPlus(words)) {
-                calls.add(Typed.of(node, ofCall, ContractSchema::calls));
+                calls.add(typed(node, ofCall, draft -> deposit(node, draft)));
             }
             return calls.size() == 1 ? callOne(node, calls.get(0)) : callAll(node, calls);
         }
@@ -268,6 +287,26 @@ final class ContractCommands {
                     .with("id", receipt.transactionId())
                     .with("height", Long.toString(receipt.height()))
                     .with("value", answer);
+        }
+
+        /** Parses a call; its personal records go to the depositor. */
+        private Typed typed(RunningNode node, List<String> ofCall, Function<DepositDraft, Deposit> depositor)
+                throws MalformedException {
+            return Typed.of(
+                    node, PersonalWords.deposited(node, ofCall, program::file, depositor), ContractSchema::calls);
+        }
+
+        private Deposit deposit(RunningNode node, DepositDraft draft) {
+            return node.ledger()
+                    .attachments()
+                    .deposit(signing.at(node).id(), draft)
+                    .join()
+                    .deposit();
+        }
+
+        @Override
+        public List<String> wordsForNode(List<String> typed, CallerFiles files) throws IOException {
+            return FieldFiles.expand(typed, words, files, System.in);
         }
     }
 

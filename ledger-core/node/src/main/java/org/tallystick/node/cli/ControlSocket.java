@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
@@ -177,8 +178,12 @@ final class ControlSocket {
     static int send(
             NodeSettings settings, Duration patience, CallerFiles files, List<String> words, Writer out, Writer err)
             throws InterruptedException {
-        // Only the node knows which words name files, so every word that could is identified.
-        words.stream().filter(word -> word.length() <= MAX_FILE_NAME).forEach(files::note);
+        // Only the node knows which words name files, so every word and every value after = that could is identified.
+        words.stream()
+                .flatMap(word -> Stream.of(
+                        word, word.substring(word.indexOf('=') + 1), word.substring(word.lastIndexOf('=') + 1)))
+                .filter(word -> word.length() <= MAX_FILE_NAME && word.indexOf(0) < 0)
+                .forEach(files::note);
         List<List<String>> identities = files.identities().entrySet().stream()
                 .map(file -> List.of(file.getKey(), file.getValue()))
                 .toList();

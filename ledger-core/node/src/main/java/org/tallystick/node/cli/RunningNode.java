@@ -12,6 +12,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.Signer;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Validator;
@@ -33,11 +34,16 @@ record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contr
             if (!health.isRunning()) {
                 throw Exit.NOT_READY.because("nothing was sent. " + health.describe());
             }
-            if (key == null) {
-                return node.settings().client(node.ledger());
-            }
-            char[] passphrase = node.settings().secret(Setting.PASSPHRASE_FILE);
-            return node.ledger().account(KeyFile.open(key, NodeSettings.ACCOUNT_KEY, passphrase));
+            return key == null
+                    ? node.settings().client(node.ledger())
+                    : node.ledger().account(signer(node));
+        }
+
+        Signer signer(RunningNode node) {
+            return key == null
+                    ? node.settings().account()
+                    : KeyFile.open(
+                            key, NodeSettings.ACCOUNT_KEY, node.settings().secret(Setting.PASSPHRASE_FILE));
         }
     }
 

@@ -52,6 +52,7 @@ import picocli.CommandLine.ScopeType;
             StatusCommand.class,
             ContractCommands.MakeCall.class,
             ContractCommands.AskQuery.class,
+            ReadCommand.class,
             ProveCommand.class,
             CheckProofCommand.class,
             GovernanceCommands.ProposeCalls.class,
@@ -105,6 +106,11 @@ public final class Tallystick {
     /** A command that runs in the node's process. */
     interface Remote {
         Reply run(RunningNode node) throws Exception;
+
+        /** The command line to send; runs where it was typed. */
+        default List<String> wordsForNode(List<String> typed, CallerFiles files) throws IOException {
+            return typed;
+        }
 
         /** How long to wait for a node that is still starting. */
         default Duration patience() {
@@ -240,7 +246,8 @@ public final class Tallystick {
         if (command instanceof Remote remote) {
             return isInNode
                     ? say(remote.run(node.get()))
-                    : ControlSocket.send(settings(), remote.patience(), files, List.of(words), out, err);
+                    : ControlSocket.send(
+                            settings(), remote.patience(), files, remote.wordsForNode(List.of(words), files), out, err);
         } else if (command instanceof Local local && !isInNode) {
             return say(local.run(this));
         } else if (command instanceof CheckProofCommand check && !isInNode) {

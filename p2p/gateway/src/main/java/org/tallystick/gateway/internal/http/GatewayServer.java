@@ -18,6 +18,7 @@ import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.AttachmentRoutes;
 import org.tallystick.gateway.internal.routes.ChainRoutes;
 import org.tallystick.gateway.internal.routes.ContractRoutes;
+import org.tallystick.gateway.internal.routes.DepositRoute;
 import org.tallystick.gateway.internal.routes.DraftRoutes;
 import org.tallystick.gateway.internal.routes.EventFeed;
 import org.tallystick.gateway.internal.routes.ListRoutes;
@@ -89,6 +90,7 @@ public final class GatewayServer {
         routes.addAll(new ContractRoutes(ledger, timeouts.query()).routes());
         routes.addAll(new ListRoutes(ledger).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
+        routes.add(new DepositRoute(ledger, budgets).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());
         routes.add(new OpenApiRoute(ledger, routes).route()); // describes the routes above
         if (settings.application().isPresent()) {

@@ -9,7 +9,15 @@ import org.tallystick.gateway.GatewayLimits;
  * @param request for a request to arrive, and again for its answer to be made
  */
 record GatewayTimeouts(Duration request) {
-    /** For a submitted transaction to become final. */
+    /** A deposit that keeps up this many bytes for each {@link #request} gets all its time: 32 KiB a second by default. */
+    private static final int MIN_BYTES_PER_TIMEOUT = 320 << 10;
+
+    /** For a deposit to arrive. It grows with what has arrived, so a slow line gets through and a stalled one does not. */
+    Duration upload(int arrivedBytes) {
+        return request.plus(request.multipliedBy(arrivedBytes).dividedBy(MIN_BYTES_PER_TIMEOUT));
+    }
+
+    /** For a submitted transaction to become final, and for the holders to take a deposit. */
     Duration finality() {
         return request.multipliedBy(3);
     }

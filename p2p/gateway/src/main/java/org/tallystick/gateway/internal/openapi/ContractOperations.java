@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tallystick.gateway.internal.openapi.OpenApiPaths.TypedOperation;
+import org.tallystick.gateway.internal.reply.Documents.DepositDocument;
 import org.tallystick.gateway.internal.reply.Documents.Draft;
 import org.tallystick.gateway.internal.reply.Documents.Prepared;
 import org.tallystick.gateway.internal.reply.Documents.QueryAnswer;
@@ -14,10 +16,12 @@ import org.tallystick.gateway.internal.routes.PathTemplate;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
+import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * Gives each call, query, table and event of one contract a path of its own, so that generated clients have their types. Not
+ * Gives each call, query, table, event and personal record of one contract a path of its own, so that generated clients have their types. Not
  * thread-safe.
  */
 final class ContractOperations {
@@ -42,7 +46,38 @@ final class ContractOperations {
             case QUERY ->
                 contract.queries().stream().map(query -> askQuery(route, query)).toList();
             case TABLE_OR_EVENT -> lists(route);
+            case PERSONAL_RECORD ->
+                contract.calls().stream()
+                        .flatMap(call -> attachmentsIn(call.type()))
+                        .distinct()
+                        .map(attachment -> deposit(route, attachment))
+                        .toList();
         };
+    }
+
+    private Stream<RecordType> attachmentsIn(FieldType type) {
+        if (type instanceof FieldType.Maybe maybe) {
+            return attachmentsIn(maybe.of());
+        } else if (type instanceof FieldType.Sequence list) {
+            return attachmentsIn(list.of());
+        } else if (type instanceof FieldType.Variant variant) {
+            return variant.options().stream().flatMap(this::attachmentsIn);
+        } else if (type instanceof RecordType record) {
+            return contract.personalRecord(record.name()).isPresent()
+                    ? Stream.of(record)
+                    : record.fields().stream().flatMap(field -> attachmentsIn(field.type()));
+        }
+        return Stream.empty();
+    }
+
+    private TypedOperation deposit(Route route, RecordType attachment) {
+        PersonalRecord record = contract.personalRecord(attachment.name()).orElseThrow();
+        String name = record.type().name();
+        String stem = types.stemOf(name);
+        Map<String, Object> form = ContractTypes.formOf(record, route.query());
+        Map<String, Object> answer =
+                define(stem, "Deposited", DepositDocument.class, Map.of("attachment", types.schemaOf(attachment)));
+        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(form), answer);
     }
 
     private TypedOperation prepareCall(Route route, ContractSchema.Operation call) {

@@ -10,6 +10,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.internal.contract.PersonalParts;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.ValueJson;
@@ -62,6 +64,33 @@ final class ContractTypes {
             return JsonSchemas.of(basic);
         }
         return JsonSchemas.matching("[0-9a-f]*"); // bytes
+    }
+
+    /**
+     * The schema of the form with which a personal record is deposited. Every part is a file or a text, since generators
+     * disagree on how to send lists and objects.
+     *
+     * @param parameters of the operation; in a generated client they stand beside the parts
+     */
+    static Map<String, Object> formOf(PersonalRecord record, List<String> parameters) {
+        List<String> arguments = Stream.concat(parameters.stream(), fieldNames(record.type()).stream())
+                .toList();
+        if (!GeneratedNames.canBeFields(arguments)) {
+            return plainObject(List.of(record.type()), ContractTypes::fieldNames);
+        }
+        Map<String, Object> properties = new LinkedHashMap<>();
+        List<String> required = new ArrayList<>();
+        for (RecordType.Field field : record.type().fields()) {
+            FieldType type = field.type() instanceof FieldType.Maybe maybe ? maybe.of() : field.type();
+            Map<String, Object> text = JsonSchemas.ofType("string")
+                    .and("description", PersonalParts.hasParts(type) ? "JSON" : "The value, without quotation marks")
+                    .build();
+            properties.put(field.name(), record.isBlob(field.name()) ? JsonSchemas.BINARY : text);
+            if (!(field.type() instanceof FieldType.Maybe)) {
+                required.add(field.name());
+            }
+        }
+        return JsonSchemas.objectOf(properties, required);
     }
 
     private Map<String, Object> listSchema(FieldType.Sequence list) {

@@ -13,6 +13,7 @@ import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.routes.PathTemplate;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteDescription;
+import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.schema.FieldType;
 
 /** The member {@code paths} of one OpenAPI document. Not thread-safe. */
@@ -26,6 +27,9 @@ final class OpenApiPaths {
             "after", "The member next of the page before",
             "since", "The epoch of the reader's checkpoint, at which the proof begins; default: 0",
             "from", "A height, or the id of the last message that was handled; default: the next block",
+            "about", "The account of the person that it is about; default: the sender",
+            "keptFor", "The responsible organisation; default: that of this node",
+            "replacing", "The commitment of the version that it rectifies",
             "wait", "false for an answer that ends after the messages that there are now; default: true");
 
     private final SchemaComponents components;
@@ -36,7 +40,7 @@ final class OpenApiPaths {
      * What the document says of a route, or of its use for one member of a contract.
      *
      * @param wantedId gets a number if it clashes with an earlier one
-     * @param request the schema of the JSON that the client sends
+     * @param request the schema of the JSON or the form that the client sends
      * @param answer the schema of the answer
      */
     record TypedOperation(
@@ -56,7 +60,9 @@ final class OpenApiPaths {
                 .and("summary", route.description().summary())
                 .and("security", security)
                 .and("parameters", parameters(typed.path(), route.query()));
-        typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(schema)));
+        boolean takesForm = route.description().expansion().equals(Optional.of(ContractMember.PERSONAL_RECORD));
+        String mediaType = takesForm ? MediaTypes.FORM : MediaTypes.JSON;
+        typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(mediaType, schema)));
         operation.and("responses", responses(route.description(), typed.answer()));
 
         operationsByPathAndMethod
@@ -92,9 +98,9 @@ final class OpenApiPaths {
         return parameter.and("schema", schema).build();
     }
 
-    private static Map<String, Object> requestBody(Map<String, Object> schema) {
+    private static Map<String, Object> requestBody(String mediaType, Map<String, Object> schema) {
         return JsonMembers.of("required", true)
-                .and("content", content(MediaTypes.JSON, schema))
+                .and("content", content(mediaType, schema))
                 .build();
     }
 

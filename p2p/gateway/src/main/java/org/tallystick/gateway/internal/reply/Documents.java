@@ -7,6 +7,7 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
+import org.tallystick.contract.Deposit;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -174,6 +175,17 @@ public final class Documents {
             List<String> warnings) {}
 
     // Attachments
+
+    /**
+     * An attachment in custody.
+     *
+     * @param attachment the value for the field of a call
+     * @param random the node's contribution to the salts, with which the depositor checks the commitment
+     */
+    public record DepositDocument(Hash commitment, Object attachment, Hash random) {}
+
+    /** An attachment as a call has it. */
+    public record AttachmentValue(Deposit deposit) {}
 
     /** The attachments about one person. */
     public record HoldingList(List<LedgerAttachments.Holding> holdings) {}

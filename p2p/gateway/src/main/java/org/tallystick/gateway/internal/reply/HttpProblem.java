@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.RevertedException;
@@ -116,6 +117,8 @@ public final class HttpProblem extends RuntimeException {
         } else if (fault instanceof WebApplication.OperationRejectedException) {
             return new HttpProblem(
                     HttpStatus.UNPROCESSABLE_CONTENT, fault.getMessage(), "the application refuses this");
+        } else if (fault instanceof LedgerAttachments.NotAHolderException) {
+            return new HttpProblem(HttpStatus.CONFLICT, "NOT_A_HOLDER", fault.getMessage());
         } else if (fault instanceof LedgerBusyException) {
             return busy(fault.getMessage());
         } else if (fault instanceof LedgerClosedException || fault instanceof InterruptedException) {

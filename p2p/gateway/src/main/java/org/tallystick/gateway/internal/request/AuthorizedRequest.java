@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.request;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 
 /**
  * A request whose client may use its route. Handlers get only these.
@@ -40,6 +42,16 @@ public record AuthorizedRequest(
     /** Parses the body. A body can be taken only once. */
     public JsonNode takeJson() throws MalformedException {
         return JsonText.parse(takeBody());
+    }
+
+    /**
+     * The parts of a body that is a form, by their names. A body can be taken only once.
+     *
+     * @throws HttpProblem when it is no form, or has more parts
+     */
+    public Map<String, MultipartForm.FormPart> takeForm(int maxParts) {
+        String contentType = head.headers().find("content-type").orElse("");
+        return MultipartForm.parse(contentType, Bytes.wrap(progress.takeBody()), maxParts);
     }
 
     /**

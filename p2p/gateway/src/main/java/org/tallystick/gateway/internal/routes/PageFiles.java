@@ -29,6 +29,7 @@ public final class PageFiles {
             "/page.css",
             "/icon.svg",
             "/tallystick.js",
+            "/js/client/attachments.js",
             "/js/client/built-in.js",
             "/js/client/bytes.js",
             "/js/client/claims.js",

@@ -26,7 +26,8 @@ public record RouteDescription(
     public enum ContractMember {
         CALL,
         QUERY,
-        TABLE_OR_EVENT
+        TABLE_OR_EVENT,
+        PERSONAL_RECORD
     }
 
     /**

@@ -47,6 +47,19 @@ function largestPowerOfTwoBelow(count) {
 }
 
 /**
+ * The root of a list (RFC 6962, section 2.1).
+ * @param {BytePart[]} entries
+ * @returns {Promise<string>}
+ */
+export async function rootOf(entries) {
+  if (entries.length <= 1) {
+    return entries.length === 0 ? sha256() : sha256(NodeKind.LEAF, entries[0]);
+  }
+  const leftSize = largestPowerOfTwoBelow(entries.length);
+  return sha256(NodeKind.INNER, await rootOf(entries.slice(0, leftSize)), await rootOf(entries.slice(leftSize)));
+}
+
+/**
  * The root that a path leads to from an entry of a list (RFC 6962, section 2.1.1).
  * @param {BytePart} entry
  * @param {number} index

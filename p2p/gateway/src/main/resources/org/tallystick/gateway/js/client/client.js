@@ -1,4 +1,5 @@
 // The client of one gateway. It signs only by schemas that it trusts, and checks proofs itself.
+import { checkCall, withDeposits } from './attachments.js';
 import { isBuiltInSchema } from './built-in.js';
 import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
 import { Connection, queryString } from './connection.js';
@@ -238,7 +239,7 @@ export class Client {
   }
 
   /**
-   * Signs a call once, submits it, and waits until it is final.
+   * Signs a call once, submits it, and waits until it is final. Its personal records are deposited first.
    * @param {string} contract
    * @param {string} name of the call
    * @param {object} [fields] copied at once, so that a later change does not count
@@ -247,8 +248,9 @@ export class Client {
    */
   async call(contract, name, fields = {}) {
     check(this.keys.length > 0, 'connect with a key to make calls', 'NO_KEY');
-    const values = snapshot(fields, name);
-    const call = encodeCall(await this.schema(contract), name, values);
+    const values = snapshot(fields, name, { files: true });
+    const schema = await this.schema(contract);
+    const call = encodeCall(schema, name, await withDeposits(this.#connection, schema, this.account, name, values));
     return this.#lanes.inFreeLane(async (lane) => {
       const next = await this.get(`/v1/accounts/${this.account}/lanes/${lane}`);
       const body = {
@@ -273,10 +275,19 @@ export class Client {
    */
   async callAll(calls) {
     check(Array.isArray(calls) && calls.length > 0, 'callAll takes a list of at least one {contract, name, value}');
-    const copies = calls.map(({ contract, name, value = {} }) => ({ contract, name, value: snapshot(value, name) }));
+    const copies = calls.map(({ contract, name, value = {} }) => ({
+      contract,
+      name,
+      value: snapshot(value, name, { files: true }),
+    }));
+    for (const { contract, name, value } of copies) {
+      await checkCall(await this.schema(contract), name, value); // before any of them deposits
+    }
     const parts = [];
     for (const { contract, name, value } of copies) {
-      parts.push({ contract, call: toHex(encodeCall(await this.schema(contract), name, value)) });
+      const schema = await this.schema(contract);
+      const deposited = await withDeposits(this.#connection, schema, this.account, name, value);
+      parts.push({ contract, call: toHex(encodeCall(schema, name, deposited)) });
     }
     return this.call(BATCH, 'Batch', { calls: parts });
   }

@@ -21,6 +21,9 @@ import { signWithAll } from './keys.js';
 
 const REQUEST_TIMEOUT_MILLIS = 45_000;
 
+/** An upload gets time for a line of this speed, which is the slowest that a gateway accepts by default. */
+const MIN_UPLOAD_BYTES_PER_MILLI = 32;
+
 /** How long a request is repeated at nodes that lack a block which this client has seen. */
 const BEHIND_PATIENCE_MILLIS = 10_000;
 const BEHIND_RETRY_MILLIS = 200;
@@ -87,6 +90,25 @@ export function queryString(parameters) {
 /** @param {object} value */
 function toJson(value) {
   return JSON.stringify(value, (_, member) => (typeof member === 'bigint' ? String(member) : member));
+}
+
+/**
+ * @param {unknown} content
+ * @returns {content is FormData}
+ */
+function isForm(content) {
+  return Object.prototype.toString.call(content) === '[object FormData]';
+}
+
+/** @param {string | FormData | undefined} body */
+function timeoutFor(body) {
+  let bytes = 0;
+  if (typeof body === 'object') {
+    body.forEach((part) => {
+      bytes += typeof part === 'string' ? part.length : part.size;
+    });
+  }
+  return AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS + Math.ceil(bytes / MIN_UPLOAD_BYTES_PER_MILLI));
 }
 
 /** The requests of one caller. It remembers the highest block that it has seen, so that no answer is older. */
@@ -175,7 +197,7 @@ export class Connection {
   /**
    * Makes one request, which is a POST if it has a body.
    * @param {string} path
-   * @param {string | undefined} body
+   * @param {string | FormData | undefined} body JSON, or a form
    * @param {AbortSignal} signal
    * @returns {Promise<Response>} a successful one
    * @throws {LedgerError} the gateway's problem, PROXY_REJECTED or UNREACHABLE
@@ -183,7 +205,7 @@ export class Connection {
   async requestOnce(path, body, signal) {
     /** @type {Record<string, string>} */
     const headers = {};
-    if (body) {
+    if (typeof body === 'string') {
       headers['content-type'] = 'application/json';
     }
     if (this.#caller.keys.length > 0) {
@@ -210,11 +232,11 @@ export class Connection {
    * @param {object} [content]
    */
   async #request(path, content) {
-    const body = content && toJson(content);
+    const body = isForm(content) ? content : content && toJson(content);
     const deadline = Date.now() + BEHIND_PATIENCE_MILLIS;
     for (;;) {
       try {
-        return await this.requestOnce(path, body, AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS));
+        return await this.requestOnce(path, body, timeoutFor(body));
       } catch (thrown) {
         const error = /** @type {LedgerError} */ (thrown);
         if (error.reason !== 'BEHIND' || Date.now() >= deadline) {
@@ -229,7 +251,7 @@ export class Connection {
   /**
    * The gateway's JSON for a path.
    * @param {string} path
-   * @param {object} [content] makes the request a POST
+   * @param {object} [content] makes the request a POST, of a FormData or of JSON
    * @returns {Promise<any>}
    */
   async json(path, content) {

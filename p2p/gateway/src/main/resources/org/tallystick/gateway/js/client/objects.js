@@ -29,6 +29,15 @@ export function isDate(value) {
   return Object.prototype.toString.call(value) === '[object Date]';
 }
 
+/**
+ * Whether a value is a Blob, a File or bytes, also of another frame.
+ * @param {unknown} value
+ * @returns {value is BlobPart}
+ */
+export function isFile(value) {
+  return ArrayBuffer.isView(value) || /^\[object (Blob|File|ArrayBuffer)]$/.test(Object.prototype.toString.call(value));
+}
+
 /** @param {[string, PropertyDescriptor]} property */
 function holdsData([name, { get, enumerable, value }]) {
   return name !== '__proto__' && (get !== undefined || (enumerable && typeof value !== 'function'));
@@ -54,28 +63,32 @@ function hidesData(object) {
  * A plain copy of a value, which a form cannot change while it is signed. structuredClone would reject a Proxy.
  * @param {any} value
  * @param {string} path names the value in errors
- * @param {number} [depth]
+ * @param {{files?: boolean, depth?: number}} [options] with `files`, files and bytes become a Blob without a name
  * @returns {any}
  * @throws {LedgerError} MALFORMED for what a copy or JSON would lose, since an optional field would then count as absent
  */
-export function snapshot(value, path, depth = 0) {
+export function snapshot(value, path, { files = false, depth = 0 } = {}) {
   check(typeof value !== 'function', `${path}: expected a value, not a function or signal`);
   check(typeof value !== 'number' || Number.isFinite(value), `${path}: expected a whole number`);
   if (value === null || typeof value !== 'object') {
     return value;
   }
   check(depth < MAX_DEPTH, `${path.slice(0, MAX_PATH_SHOWN)}: expected a value that does not contain itself`);
+  if (files && isFile(value)) {
+    return new Blob([value]);
+  }
+  const deeper = { files, depth: depth + 1 };
   if (isDate(value)) {
     check(!Number.isNaN(value.getTime()), `${path}: expected a time such as 2026-01-31T09:00:00Z`);
     return new Date(value);
   }
   if (Array.isArray(value)) {
-    return Array.from(value, (item, index) => snapshot(item, `${path}[${index}]`, depth + 1));
+    return Array.from(value, (item, index) => snapshot(item, `${path}[${index}]`, deeper));
   }
   if (typeof value.toJSON === 'function') {
-    return snapshot(value.toJSON(), path, depth + 1);
+    return snapshot(value.toJSON(), path, deeper);
   }
   check(!hidesData(value), `${path}: expected a plain object, not a Map, FormData, Promise, ref or class with getters`);
-  const members = Object.entries(value).map(([name, member]) => [name, snapshot(member, `${path}.${name}`, depth + 1)]);
+  const members = Object.entries(value).map(([name, member]) => [name, snapshot(member, `${path}.${name}`, deeper)]);
   return Object.fromEntries(members);
 }

@@ -1,6 +1,7 @@
 // Input controls for the values of any contract, made from its schema.
+import { personalRecordOf } from '../client/attachments.js';
 import { DURATION } from '../client/scalars.js';
-import { el, fill } from './elements.js';
+import { disclosure, el, fill, note } from './elements.js';
 import { DECIMAL_SIGN, TIME_UNITS, UNLIMITED, unitOf } from './formats.js';
 import { session } from './session.js';
 import { findText, phrase, t } from './texts.js';
@@ -248,12 +249,67 @@ function recordControl(schema, record, fields, name) {
 }
 
 /**
+ * @param {string} name
+ * @returns {Control}
+ */
+function fileField(name) {
+  const field = el('input', { type: 'file', required: true });
+  return { node: el('label', name, field), read: () => field.files?.[0] };
+}
+
+/**
+ * For whom and by whom a personal record is kept, as far as the reader says so.
+ * @returns {Control}
+ */
+function attachmentTerms() {
+  const id = { ...ID_ATTRIBUTES, required: false };
+  const controls = {
+    _about: textField(t('form.about'), id, { hint: t('form.aboutHint'), parse: tidyHex }),
+    _keptFor: textField(t('form.keptFor'), { maxlength: 64 }, { hint: t('form.keptForHint') }),
+    _replacing: textField(t('form.replacing'), id, { hint: t('form.replacingHint'), parse: tidyHex }),
+  };
+  const nodes = Object.values(controls).map(({ node }) => node);
+  return {
+    node: disclosure(t('form.terms'), nodes),
+    read: () => Object.fromEntries(Object.entries(controls).map(([name, { read }]) => [name, read() || undefined])),
+  };
+}
+
+/**
+ * The fields of a personal record. The browser must not remember them, nor send them to a spelling service.
+ * @param {Schema} schema
+ * @param {{name: string, blobs: string[]}} record
+ * @param {string} name
+ * @returns {Control}
+ */
+function personalControl(schema, record, name) {
+  const fields = fieldsOf(schema, record.name) ?? [];
+  const controls = fields.map((field) => {
+    const label = title(schema, `${record.name}.${field.name}`);
+    return record.blobs.includes(field.name) ? fileField(label) : control(schema, field, label);
+  });
+  const terms = attachmentTerms();
+  const nodes = [note('good', t('form.personal')), controls.map(({ node }) => node), terms.node];
+  return {
+    node: el('fieldset', { spellcheck: 'false' }, el('legend', name), nodes),
+    read: () => ({
+      ...Object.fromEntries(fields.map((field, index) => [field.name, controls[index].read()])),
+      ...terms.read(),
+    }),
+  };
+}
+
+/**
  * The control for a record or an enum of the schema.
  * @param {Schema} schema
  * @param {string} typeName
  * @param {string} name
  */
 function declaredControl(schema, typeName, name) {
+  const personal = personalRecordOf(schema, typeName);
+  if (personal) {
+    return personalControl(schema, personal, name);
+  }
   const fields = fieldsOf(schema, typeName);
   if (fields) {
     return recordControl(schema, typeName, fields, name);

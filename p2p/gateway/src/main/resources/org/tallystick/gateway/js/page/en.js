@@ -89,6 +89,11 @@ export const EN = {
   'problem.NO_PROJECTION': 'This node keeps no lists. Its operator can switch them on.',
   'problem.QUOTA_EXCEEDED': 'The quota of your organisation or account is used up. Try again later, or ask for more.',
   'problem.NOT_ADMITTED': 'Your account is not admitted. Ask a gatekeeper.',
+  'problem.NOT_A_HOLDER': 'This node does not keep such personal data. Use the page of the responsible organisation.',
+  'problem.UnknownClass':
+    'The responsible organisation has not arranged to keep such personal data. Nothing is stored.',
+  'problem.TOO_LARGE': 'This is too large. Personal data and their files must stay below 8 MB together.',
+  'problem.WRONG_DEPOSIT': 'This node has stored something other than what you entered. Nothing was signed.',
   'problem.EXPIRED': 'The time is over. Check the clock of this device.',
   'problem.CHANGED': 'The effect of this proposal has changed. Read it again.',
   'problem.LOST_HISTORY':
@@ -141,7 +146,15 @@ export const EN = {
   'form.hexHint': '64 characters: 0–9 and a–f',
   'form.bytesHint': 'Hexadecimal; may stay empty',
   'form.needKey': 'To make a call you need a key: see {link}.',
-  'form.needsApplication': 'This call has personal data. Make it in the application.',
+  'form.personal':
+    'These personal data do not go on the ledger. They are kept beside it, encrypted, and can be erased.',
+  'form.terms': 'For someone else, or a correction',
+  'form.about': 'The account that it is about',
+  'form.aboutHint': 'Empty if it is about you',
+  'form.keptFor': 'Responsible organisation',
+  'form.keptForHint': 'Empty for the organisation of this node',
+  'form.replacing': 'The id of the version that it corrects',
+  'form.replacingHint': 'Empty if it is new',
 
   // The screens
   'overview.title': 'Overview',

@@ -6,7 +6,7 @@ import { el, facts, fill, link, note } from './elements.js';
 import { blockLink } from './formats.js';
 import { isGovernor, lookUpAssetsIn, session } from './session.js';
 import { phrase, t } from './texts.js';
-import { detailsLink, sentence, show, story } from './values.js';
+import { detailsLink, fieldsOf, sentence, show, story } from './values.js';
 
 /** @import { Schema, SignedTransaction, ValueType } from '../../tallystick.js' */
 /** @import { Child } from './elements.js' */
@@ -24,7 +24,9 @@ const indeterminate = new Map();
  */
 async function callOnce(contract, name, fields) {
   const { client } = session;
-  const call = JSON.stringify([client.account, contract, name, fields]);
+  const call = JSON.stringify([client.account, contract, name, fields], (_, value) =>
+    value instanceof File ? [value.name, value.size, value.lastModified] : value,
+  );
   const earlier = indeterminate.get(call);
   try {
     const final = await (earlier ? client.submit(earlier) : client.call(contract, name, fields));
@@ -77,17 +79,29 @@ async function propose(contract, name, fields) {
  * @param {string} name
  * @param {() => object} readFields
  * @param {HTMLElement} result
+ * @param {boolean} canBeProposed
  */
-function callButtons(contract, name, readFields, result) {
+function callButtons(contract, name, readFields, result, canBeProposed) {
   if (!session.key) {
     return note('warn', phrase('form.needKey', { link: link('key', t('key.title')) }));
   }
   const sendButton = actionButton(t('form.send'), result, async () => send(contract, name, readFields()));
-  if (!isGovernor()) {
+  if (!isGovernor() || !canBeProposed) {
     return el('div.row', sendButton);
   }
   const proposeButton = secondaryButton(t('form.propose'), result, async () => propose(contract, name, readFields()));
   return [el('div.row', sendButton, proposeButton), el('small', t('form.replaces'))];
+}
+
+/**
+ * @param {Schema} schema
+ * @param {ValueType} valueType
+ * @returns {boolean}
+ */
+function holdsAttachment(schema, { type, of }) {
+  const inside = type === 'named' ? of.map((/** @type {string} */ name) => ({ type: name })) : of && [of];
+  const parts = /** @type {ValueType[]} */ (inside ?? fieldsOf(schema, type) ?? []);
+  return type.startsWith('Attachment<') || parts.some((part) => holdsAttachment(schema, part));
 }
 
 /**
@@ -97,15 +111,13 @@ function callButtons(contract, name, readFields, result) {
  * @returns {Child}
  */
 export function callForm(schema, { name }) {
-  const hasAttachment = JSON.stringify(schema.types[name]).includes('Attachment<');
-  if (hasAttachment) {
-    return el('p.soft', t('form.needsApplication'));
-  }
   const { contract } = schema;
   const fields = control(schema, { type: name });
   const readBack = el('div.lead');
   const result = output();
-  const form = el('form', fields.node, readBack, callButtons(contract, name, fields.read, result));
+  const canBeProposed = !holdsAttachment(schema, { type: name }); // only its depositor can name an attachment
+  const buttons = callButtons(contract, name, fields.read, result, canBeProposed);
+  const form = el('form', { autocomplete: 'off' }, fields.node, readBack, buttons);
   form.oninput = () => fill(readBack, form.matches(':valid') && sentence({ contract, name, value: fields.read() }));
   form.onsubmit = (event) => event.preventDefault();
   return [form, result];

@@ -92,6 +92,12 @@ export const NL = {
   'problem.QUOTA_EXCEEDED':
     'Het quotum van uw organisatie of account is op. Probeer het later opnieuw, of vraag om meer.',
   'problem.NOT_ADMITTED': 'Uw account is niet toegelaten. Vraag het een poortwachter.',
+  'problem.NOT_A_HOLDER':
+    'Deze node bewaart zulke persoonsgegevens niet. Gebruik de pagina van de verantwoordelijke organisatie.',
+  'problem.UnknownClass':
+    'De verantwoordelijke organisatie heeft het bewaren van zulke persoonsgegevens niet geregeld. Er is niets opgeslagen.',
+  'problem.TOO_LARGE': 'Dit is te groot. Persoonsgegevens en hun bestanden moeten samen onder de 8 MB blijven.',
+  'problem.WRONG_DEPOSIT': 'Deze node heeft iets anders opgeslagen dan u invulde. Er is niets ondertekend.',
   'problem.EXPIRED': 'De tijd is verstreken. Controleer de klok van dit apparaat.',
   'problem.CHANGED': 'Het gevolg van dit voorstel is veranderd. Lees het opnieuw.',
   'problem.LOST_HISTORY':
@@ -146,7 +152,15 @@ export const NL = {
   'form.hexHint': '64 tekens: 0–9 en a–f',
   'form.bytesHint': 'Hexadecimaal; mag leeg blijven',
   'form.needKey': 'Voor een opdracht hebt u een sleutel nodig: zie {link}.',
-  'form.needsApplication': 'Deze opdracht bevat persoonsgegevens. Geef die in de toepassing.',
+  'form.personal':
+    'Deze persoonsgegevens komen niet in het grootboek. Ze worden ernaast bewaard, versleuteld, en zijn te wissen.',
+  'form.terms': 'Voor iemand anders, of een correctie',
+  'form.about': 'Het account waarover het gaat',
+  'form.aboutHint': 'Leeg als het over uzelf gaat',
+  'form.keptFor': 'Verantwoordelijke organisatie',
+  'form.keptForHint': 'Leeg voor de organisatie van deze node',
+  'form.replacing': 'Het kenmerk van de versie die u verbetert',
+  'form.replacingHint': 'Leeg als het nieuw is',
 
   // The screens
   'overview.title': 'Overzicht',

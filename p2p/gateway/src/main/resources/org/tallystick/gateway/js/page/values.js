@@ -114,7 +114,7 @@ function showDeclared(schema, name, value, options) {
     return title(schema, `${name}.${value}`);
   }
   if (name.startsWith('Attachment<')) {
-    return phrase('value.attachment', { kind: el('bdi', value.deposit.terms.kind) });
+    return phrase('value.attachment', { kind: el('bdi', title(schema, name.slice('Attachment<'.length, -1))) });
   }
   const pairs = fieldsOf(schema, name)?.map((field) => [
     title(schema, `${name}.${field.name}`),

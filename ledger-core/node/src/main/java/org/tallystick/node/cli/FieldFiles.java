@@ -1,0 +1,54 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Replaces a word {@code @FILE} of a call by that file's lines, and {@code @-} by those of the standard input. So personal data
+ * need not stand in the list of processes or the shell's history. It happens where the command was typed, so pipes work.
+ */
+final class FieldFiles {
+    private static final int MAX_BYTES = 1 << 20;
+
+    private FieldFiles() {}
+
+    /** @param ofCall those words of the command line that are no options */
+    static List<String> expand(List<String> words, List<String> ofCall, CallerFiles files, InputStream standardInput)
+            throws IOException {
+        List<String> expanded = new ArrayList<>();
+        for (String word : words) {
+            if (!word.startsWith("@") || !ofCall.contains(word)) {
+                expanded.add(word);
+            } else if (word.equals("@-")) {
+                expanded.addAll(fieldsIn(standardInput, word));
+            } else {
+                try (InputStream in = Files.newInputStream(files.resolve(word.substring(1)))) {
+                    expanded.addAll(fieldsIn(in, word));
+                }
+            }
+        }
+        return expanded;
+    }
+
+    /** A line can be neither an option nor another call. */
+    private static List<String> fieldsIn(InputStream in, String source) throws IOException {
+        byte[] content = in.readNBytes(MAX_BYTES + 1);
+        if (content.length > MAX_BYTES) {
+            throw Exit.USAGE.because(source + " has more than 1 MiB");
+        }
+        String withoutByteOrderMark = new String(content, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
+        List<String> lines = withoutByteOrderMark.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String place = "line " + (i + 1) + " of " + source;
+            Arguments.requireIntact(place, lines.get(i), "UTF-8");
+            if (!lines.get(i).matches("(?s)|[A-Za-z][\\w.]*=.*")) {
+                throw Exit.USAGE.because(place + " is not FIELD=VALUE");
+            }
+        }
+        return lines.stream().filter(line -> !line.isEmpty()).toList();
+    }
+}

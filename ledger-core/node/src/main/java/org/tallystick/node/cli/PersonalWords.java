@@ -1,0 +1,184 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.tallystick.api.LedgerAttachments.DepositDraft;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.contract.PersonalParts;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.ContractSchema.PersonalRecord;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.ValueJson;
+
+/**
+ * Turns the words of a call that give personal records, such as {@code bill.child=Saartje bill.scan=scan.pdf}, into words that give
+ * their deposits. No failure quotes a value. For one thread.
+ */
+final class PersonalWords {
+    private static final AccountId NOBODY = new AccountId(Hash.ZERO);
+
+    /** Stands for an attachment while the rest of a call is checked. */
+    static final Deposit PLACEHOLDER = new Deposit(
+            new DepositTerms("", new DataClass("", ""), NOBODY, NOBODY, Optional.empty(), Instant.EPOCH),
+            Hash.ZERO,
+            List.of());
+
+    private final ContractSchema schema;
+    private final Function<String, Path> files;
+    private final Function<DepositDraft, Deposit> depositor;
+    private final Map<String, String> given = new LinkedHashMap<>();
+
+    private PersonalWords(
+            ContractSchema schema, Function<String, Path> files, Function<DepositDraft, Deposit> depositor) {
+        this.schema = schema;
+        this.files = files;
+        this.depositor = depositor;
+    }
+
+    /**
+     * Rewrites {@code CONTRACT NAME FIELD=VALUE...}. Words that name no call stay as they are, for the parser to report.
+     *
+     * @param files finds the file of a blob
+     * @param depositor gets each record that fits its schema
+     */
+    static List<String> deposited(
+            RunningNode node,
+            List<String> words,
+            Function<String, Path> files,
+            Function<DepositDraft, Deposit> depositor) {
+        if (words.size() < 2) {
+            return words;
+        }
+        ContractSchema schema = node.decoder(words.get(0)).schema();
+        Optional<RecordType> call = schema.calls().stream()
+                .map(ContractSchema.Operation::type)
+                .filter(type -> type.name().equalsIgnoreCase(words.get(1)))
+                .findFirst();
+        if (call.isEmpty() || schema.personal().isEmpty()) {
+            return words;
+        }
+        PersonalWords rewriter = new PersonalWords(schema, files, depositor);
+        for (int i = 2; i < words.size(); i++) {
+            String[] pathAndValue = words.get(i).split("=", 2);
+            if (pathAndValue.length < 2 || rewriter.given.put(pathAndValue[0], pathAndValue[1]) != null) {
+                throw Exit.USAGE.because("expected each field once as FIELD=VALUE, which field " + (i - 1) + " is not");
+            }
+        }
+        call.get().fields().forEach(field -> rewriter.rewrite(field.name(), field.type()));
+        List<String> rewritten = new ArrayList<>(words.subList(0, 2));
+        rewriter.given.forEach((path, value) -> rewritten.add(path + "=" + value));
+        return rewritten;
+    }
+
+    private boolean hasWordsBelow(String path) {
+        return given.keySet().stream().anyMatch(key -> key.startsWith(path + "."));
+    }
+
+    private Optional<PersonalRecord> personalRecord(FieldType type) {
+        return type instanceof RecordType record ? schema.personalRecord(record.name()) : Optional.empty();
+    }
+
+    private void rewrite(String path, FieldType type) {
+        if (type instanceof FieldType.Maybe maybe && hasWordsBelow(path)) {
+            rewrite(path, maybe.of());
+        } else if (given.containsKey(path)) {
+            return; // as JSON, with attachments that were deposited before
+        } else if (personalRecord(type).isPresent()) {
+            given.put(path, JsonText.compact(deposit(path, personalRecord(type).get())));
+        } else if (type instanceof FieldType.Sequence list
+                && personalRecord(list.of()).isPresent()) {
+            List<Object> items = new ArrayList<>();
+            while (hasWordsBelow(path + "." + items.size())) {
+                items.add(deposit(
+                        path + "." + items.size(), personalRecord(list.of()).get()));
+            }
+            given.put(path, JsonText.compact(items));
+        } else if (type instanceof RecordType record) {
+            record.fields().forEach(field -> rewrite(path + "." + field.name(), field.type()));
+        }
+    }
+
+    private Optional<String> take(String path) {
+        return Optional.ofNullable(given.remove(path));
+    }
+
+    /** The attachment as JSON. */
+    private Object deposit(String path, PersonalRecord record) {
+        List<Part> fields = new ArrayList<>();
+        for (RecordType.Field field : record.type().fields()) {
+            try {
+                fields.add(part(take(path + "." + field.name()), field, record));
+            } catch (MalformedException e) {
+                throw Exit.USAGE.because(path + "." + e.getMessage() + "; write" + usage(path, record));
+            }
+        }
+        DepositDraft draft = new DepositDraft(
+                record.type().name(),
+                record.retentionClass(),
+                fields,
+                take(path + "._about").map(AccountId::fromHex),
+                take(path + "._keptFor"),
+                take(path + "._replacing").map(Hash::fromHex),
+                Hash.ZERO);
+        return object("deposit", toJson(depositor.apply(draft)));
+    }
+
+    private Part part(Optional<String> text, RecordType.Field field, PersonalRecord record) throws MalformedException {
+        if (text.isEmpty()) {
+            return PersonalParts.absent(field);
+        } else if (!record.isBlob(field.name())) {
+            return PersonalParts.ofText(field, Bytes.utf8(text.get()));
+        }
+        Path file = files.apply(text.get());
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new MalformedException(field.name() + ": expected a regular file that the node can read");
+        }
+        return new Part(field.name(), true, () -> Files.newInputStream(file));
+    }
+
+    private static Object toJson(Deposit deposit) {
+        DepositTerms terms = deposit.terms();
+        Map<String, Object> ofTerms = object("kind", terms.kind(), "subject", terms.subject());
+        DataClass dataClass = terms.dataClass();
+        ofTerms.put("dataClass", object("organisation", dataClass.organisation(), "name", dataClass.name()));
+        ofTerms.put("depositor", terms.depositor());
+        terms.replaces().ifPresent(older -> ofTerms.put("replaces", older));
+        ofTerms.put("validUntil", ValueJson.scalar(terms.validUntil()));
+        List<Object> custody = deposit.custody().stream().map(ValueJson::scalar).toList();
+        return object("terms", ofTerms, "root", deposit.root(), "custody", custody);
+    }
+
+    /** The fields of a personal record as {@code FIELD=PLACEHOLDER}, each after a space. */
+    static String usage(String path, PersonalRecord record) {
+        StringBuilder usage = new StringBuilder();
+        for (RecordType.Field field : record.type().fields()) {
+            String name = path + "." + field.name();
+            if (record.isBlob(field.name())) {
+                usage.append(" " + name + "=FILE");
+            } else if (field.type() instanceof FieldType.Maybe maybe) {
+                usage.append(" [" + name + "=" + ContractCommands.placeholder(maybe.of()) + "]");
+            } else {
+                usage.append(" " + name + "=" + ContractCommands.placeholder(field.type()));
+            }
+        }
+        return usage.toString();
+    }
+}

@@ -1,0 +1,113 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxItems;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.cluster.LocalCluster;
+
+/** What {@code call} deposits is read back with {@code read}. */
+@Timeout(300)
+class AttachmentCommandsTest {
+    @TempDir
+    private Path directory;
+
+    private RunningNode node;
+
+    public static final class Costs extends RecordContract {
+        @Personal("benefits")
+        public record Bill(String child, Optional<Integer> age, Blob scan) {}
+
+        public record Claim(
+                Attachment<Bill> bill, @MaxItems(2) List<Attachment<Bill>> more, Amount amount) implements Call<Hash> {}
+
+        public Costs() {
+            super("costs", 1);
+            call(Claim.class, (claim, context) -> claim.bill().commitment());
+        }
+    }
+
+    private String run(String commandLine, Exit expected) {
+        StringWriter output = new StringWriter();
+        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
+                .execute(commandLine.split(" "));
+        assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
+        return output.toString().strip();
+    }
+
+    @Test
+    void aCallDepositsItsPersonalRecordsOnlyIfAllOfItFits() throws IOException {
+        try (LocalCluster cluster = LocalCluster.in(directory.resolve("cluster"))
+                .validators(1)
+                .names("town")
+                .governors("council")
+                .builtInContracts(AccessContract.ID, AttachmentsContract.ID)
+                .contract(new Costs())
+                .found()) {
+            Ledger ledger = cluster.start(0);
+            cluster.decide(new SetClass(
+                    new DataClass("town", "benefits"),
+                    1,
+                    0,
+                    List.of(ledger.nodeId().key())));
+            NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
+            settings.createKeys();
+            node = new RunningNode(ledger, settings, List.of());
+            Files.writeString(directory.resolve("scan.pdf"), "%PDF");
+            String claim = "call costs Claim bill.child=Saartje bill.scan=scan.pdf ";
+
+            assertThat(run("call costs", Exit.USAGE)).contains("bill.child=TEXT [bill.age=INT] bill.scan=FILE");
+            for (String mistake : List.of("amount=much", "amount=5 bill.age=Saartje", "amount=5 Saartje")) {
+                assertThat(run(claim + mistake, Exit.USAGE)).doesNotContain("Saartje");
+            }
+            assertThat(ledger.attachments().usage().count()).isZero();
+
+            String answer = run(claim + "more.0.child=Daan more.0.age=7 more.0.scan=scan.pdf amount=5", Exit.OK);
+            String id = answer.substring(answer.lastIndexOf('\n') + 1);
+            assertThat(ledger.attachments().usage().count()).isEqualTo(2);
+            assertThat(run("read " + id + " --json --save scan=copy.pdf", Exit.OK))
+                    .isEqualTo("{\"kind\":\"Bill\",\"value\":{\"child\":\"Saartje\",\"age\":null}}");
+            assertThat(directory.resolve("copy.pdf")).hasContent("%PDF");
+        }
+    }
+
+    private List<String> expand(String input, String... words) throws IOException {
+        List<String> all = List.of(words);
+        return FieldFiles.expand(
+                all, all, CallerFiles.in(directory), new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void fieldsComeFromFilesAndTheStandardInputButOptionsDoNot() throws IOException {
+        Files.writeString(directory.resolve("fields"), "bill.age=7\r\n");
+        assertThat(expand("bill.child=Zoë = Z\n\n", "Claim", "@-", "@fields", "note=@home"))
+                .containsExactly("Claim", "bill.child=Zoë = Z", "bill.age=7", "note=@home");
+        assertThatThrownBy(() -> expand("a=1\n--key=Saartje", "@-")).hasMessage("line 2 of @- is not FIELD=VALUE");
+    }
+}

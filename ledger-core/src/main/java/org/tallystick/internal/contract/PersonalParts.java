@@ -1,0 +1,106 @@
+package org.tallystick.internal.contract;
+
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.PersonalCodec;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.internal.schema.ValueCodec;
+import org.tallystick.model.Bytes;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.ValueJson;
+
+/**
+ * Makes the fields of an attachment from what a person has sent, and checks them against the schema. An exception names the field
+ * and its type, and has neither the value nor a cause that could quote it.
+ */
+public final class PersonalParts {
+    private static final Bytes ABSENT = Bytes.utf8("null");
+
+    private PersonalParts() {}
+
+    /** A field from its JSON, which is kept byte for byte, so that the sender can compute the commitment. */
+    public static Part ofJson(RecordType.Field field, Bytes json) throws MalformedException {
+        requireSmall(field, json);
+        try {
+            requireFitting(field, JsonValueReader.read(field.type(), JsonText.parse(json.toArray())));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw misfit(field);
+        }
+        return new Part(field.name(), false, Blob.of(json));
+    }
+
+    /** A field as people type it: a value without parts stands without quotation marks, and any other is JSON. */
+    public static Part ofText(RecordType.Field field, Bytes utf8) throws MalformedException {
+        FieldType type = field.type() instanceof FieldType.Maybe maybe ? maybe.of() : field.type();
+        if (hasParts(type)) {
+            return ofJson(field, utf8);
+        }
+        requireSmall(field, utf8);
+        String json;
+        try {
+            String text =
+                    StandardCharsets.UTF_8.newDecoder().decode(utf8.toBuffer()).toString();
+            json = JsonText.compact(ValueJson.write(type, ValueJson.parse(type, text)));
+        } catch (CharacterCodingException | IllegalArgumentException e) {
+            throw misfit(field);
+        }
+        return ofJson(field, Bytes.utf8(json));
+    }
+
+    /** A field that was not sent, which only an optional one may be. */
+    public static Part absent(RecordType.Field field) throws MalformedException {
+        if (!(field.type() instanceof FieldType.Maybe)) {
+            throw new MalformedException(field.name() + " is missing");
+        }
+        return ofJson(field, ABSENT);
+    }
+
+    /** Whether values of a type are written as JSON even where a plain text would do for others. */
+    public static boolean hasParts(FieldType type) {
+        return type instanceof RecordType || type instanceof FieldType.Sequence || type instanceof FieldType.Variant;
+    }
+
+    private static void requireSmall(RecordType.Field field, Bytes content) throws MalformedException {
+        if (content.size() > PersonalCodec.MAX_JSON) {
+            throw new MalformedException(field.name() + " is too large: a field that is no Blob has at most 64 KiB");
+        }
+    }
+
+    /** Lengths and the names of enums are checked by encoding. */
+    @SuppressWarnings("unchecked")
+    private static void requireFitting(RecordType.Field field, Object value) {
+        ((ValueCodec<Object>) ValueCodec.of(field.type(), Binding.GENERIC, field.name())).encode(value);
+    }
+
+    private static MalformedException misfit(RecordType.Field field) {
+        return new MalformedException(field.name() + ": expected " + expectation(field.type()));
+    }
+
+    private static String expectation(FieldType type) {
+        if (type instanceof FieldType.Maybe maybe) {
+            return expectation(maybe.of());
+        } else if (type instanceof FieldType.Choice choice) {
+            return "one of " + choice.values();
+        } else if (type instanceof FieldType.Basic basic) {
+            return "a value of the type " + basic.name().toLowerCase(Locale.ROOT);
+        } else if (type instanceof FieldType.Text text) {
+            return "a text in UTF-8 of at most " + Math.min(text.maxBytes(), PersonalCodec.MAX_JSON) + " bytes";
+        } else if (type instanceof FieldType.Sequence list) {
+            return "a list in JSON of at most " + list.maxItems() + " items, each " + expectation(list.of());
+        } else if (type instanceof RecordType record) {
+            return "JSON with the fields "
+                    + record.fields().stream().map(RecordType.Field::name).toList();
+        } else if (type instanceof FieldType.Variant variant) {
+            return "JSON of one of "
+                    + variant.options().stream().map(RecordType::name).toList();
+        }
+        return "hexadecimal digits within the field's limit";
+    }
+}

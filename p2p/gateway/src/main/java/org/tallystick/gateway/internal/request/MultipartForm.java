@@ -1,0 +1,122 @@
+package org.tallystick.gateway.internal.request;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.model.Bytes;
+
+/**
+ * Reads a body of the type {@code multipart/form-data} (RFC 7578) in linear time, without copying its parts or writing them to a
+ * file. The names of files are ignored. No problem quotes the body, which holds personal data. For one thread.
+ */
+public final class MultipartForm {
+    private static final int MAX_HEAD_BYTES = 1 << 10;
+    private static final Bytes LINE_END = Bytes.utf8("\r\n");
+    private static final Bytes END_OF_HEAD = Bytes.utf8("\r\n\r\n");
+    private static final Bytes END_OF_FORM = Bytes.utf8("--");
+
+    /** A boundary has no carriage return, so a search for its line compares no byte more than twice. */
+    private static final Pattern CONTENT_TYPE = Pattern.compile(
+            "(?i)multipart/form-data *;(?: *charset=[\\w-]+ *;)? *boundary=(\"?)([\\w'()+,./:=?-]{1,70})\\1 *(?:;.*)?");
+
+    private static final Pattern NAME =
+            Pattern.compile("(?im)^content-disposition: *form-data *; *name=(\"?)([^\";\\s]+)\\1");
+    private static final Pattern JSON = Pattern.compile("(?im)^content-type: *application/json");
+
+    /**
+     * A part of a form.
+     *
+     * @param isJson whether its sender has declared it as JSON
+     * @param content a view of the body
+     */
+    public record FormPart(boolean isJson, Bytes content) {
+        /** Without the content. */
+        @Override
+        public String toString() {
+            return content.size() + " bytes";
+        }
+    }
+
+    private final Bytes body;
+    private final Bytes delimiter;
+    private int position;
+
+    private MultipartForm(Bytes body, String boundary) {
+        this.body = body;
+        this.delimiter = Bytes.utf8("\r\n--" + boundary);
+    }
+
+    /**
+     * The parts by their names.
+     *
+     * @throws HttpProblem when the body is no such form, has a name twice, or has too many parts
+     */
+    static Map<String, FormPart> parse(String contentType, Bytes body, int maxParts) {
+        Matcher type = CONTENT_TYPE.matcher(contentType);
+        if (!type.matches()) {
+            throw new HttpProblem(
+                    HttpStatus.UNSUPPORTED_MEDIA_TYPE,
+                    "MALFORMED",
+                    "send Content-Type: " + MediaTypes.FORM + " with its boundary");
+        }
+        return new MultipartForm(body, type.group(2)).parts(maxParts);
+    }
+
+    private Map<String, FormPart> parts(int maxParts) {
+        skip(LINE_END); // some clients begin with one
+        require(skip(delimiter.view(LINE_END.size(), delimiter.size() - LINE_END.size())), "begins with its boundary");
+        Map<String, FormPart> parts = new LinkedHashMap<>();
+        while (!skip(END_OF_FORM)) {
+            require(parts.size() < maxParts, "has at most " + maxParts + " parts");
+            require(skip(LINE_END), "has a line break after each boundary");
+            String head = new String(upTo(END_OF_HEAD, MAX_HEAD_BYTES).toArray(), StandardCharsets.ISO_8859_1);
+            Matcher name = NAME.matcher(head);
+            require(name.find(), "names each part in a header Content-Disposition");
+            FormPart part = new FormPart(JSON.matcher(head).find(), upTo(delimiter, body.size()));
+            require(parts.putIfAbsent(name.group(2), part) == null, "has each name once");
+        }
+        return parts;
+    }
+
+    private boolean isAt(int index, Bytes expected) {
+        if (expected.size() > body.size() - index) {
+            return false;
+        }
+        for (int i = 0; i < expected.size(); i++) {
+            if (body.get(index + i) != expected.get(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean skip(Bytes expected) {
+        boolean isNext = isAt(position, expected);
+        if (isNext) {
+            position += expected.size();
+        }
+        return isNext;
+    }
+
+    /** The bytes before the next marker, which is skipped. */
+    private Bytes upTo(Bytes marker, int maxBytes) {
+        int start = position;
+        while (!skip(marker)) {
+            require(position < body.size(), "ends with its boundary and two hyphens");
+            require(position - start < maxBytes, "has at most " + MAX_HEAD_BYTES + " bytes of headers for a part");
+            position++;
+        }
+        return body.view(start, position - marker.size() - start);
+    }
+
+    private static void require(boolean condition, String rule) {
+        if (!condition) {
+            throw HttpProblem.malformed("a form " + rule);
+        }
+    }
+}

@@ -1,0 +1,227 @@
+// Deposits the personal records of a call, and checks that each commitment is over the caller's own values and terms.
+// "Formats" in attachments.md has the bytes.
+import { HASH_SIZE, U32, ZERO_HASH, sha256, sizedText, tag, toHex, uint } from './bytes.js';
+import { rootOf } from './claims.js';
+import { queryString } from './connection.js';
+import { check } from './errors.js';
+import { isFile } from './objects.js';
+import { decode, encode, encodeCall, isEnum } from './values.js';
+
+/** @import { Connection } from './connection.js' */
+/** @import { Field, Schema, ValueType } from './values.js' */
+
+/** @typedef {NonNullable<Schema['personal']>[number]} PersonalRecord */
+
+/**
+ * A personal record that fits its schema.
+ * @typedef {object} Draft
+ * @property {PersonalRecord} record
+ * @property {{name: string, isBlob: boolean, content: Blob}[]} fields in the record's order
+ * @property {{about?: string, keptFor?: string, replacing?: string}} terms
+ */
+
+/** @typedef {(record: PersonalRecord, value: any, path: string) => Promise<unknown>} Replacer */
+
+/** A gateway takes 8 MiB, of which the form needs a little for itself. */
+const MAX_BYTES = (8 << 20) - (32 << 10);
+const MAX_JSON_BYTES = 64 << 10;
+
+/** Stands for an attachment while the rest of a call is checked. */
+const PLACEHOLDER = {
+  deposit: {
+    terms: {
+      kind: '',
+      dataClass: { organisation: '', name: '' },
+      subject: ZERO_HASH,
+      depositor: ZERO_HASH,
+      validUntil: 0,
+    },
+    root: ZERO_HASH,
+    custody: [],
+  },
+};
+
+/**
+ * @param {Pick<Schema, 'personal'> | null | undefined} schema
+ * @param {string} typeName
+ * @returns {PersonalRecord | undefined} the record that the type holds, if it is that of an attachment
+ */
+export function personalRecordOf(schema, typeName) {
+  return schema?.personal?.find(({ name }) => typeName === `Attachment<${name}>`);
+}
+
+/**
+ * A copy of a value in which each personal record is replaced, one after another. An attachment that was deposited
+ * before stays. So does what does not fit its type; encoding reports that.
+ * @param {Schema} schema
+ * @param {ValueType} type
+ * @param {any} value
+ * @param {string} path
+ * @param {Replacer} replace
+ * @returns {Promise<any>}
+ */
+async function replaced(schema, { type, of }, value, path, replace) {
+  if (value === null || typeof value !== 'object') {
+    return value;
+  }
+  const record = personalRecordOf(schema, type);
+  if (record) {
+    return value.deposit?.custody && value.deposit.terms ? value : replace(record, value, path);
+  }
+  if (type === 'optional') {
+    return replaced(schema, of, value, path, replace);
+  }
+  if (type === 'named') {
+    const name = value._type ?? of[0];
+    return of.includes(name) ? replaced(schema, { type: name }, value, path, replace) : value;
+  }
+  if (type === 'list' && Array.isArray(value)) {
+    const items = [];
+    for (const [index, item] of value.entries()) {
+      items.push(await replaced(schema, of, item, `${path}[${index}]`, replace));
+    }
+    return items;
+  }
+  const fields = Object.hasOwn(schema.types, type) ? schema.types[type] : undefined;
+  if (!fields || isEnum(fields) || isFile(value)) {
+    return value;
+  }
+  const copy = { ...value };
+  for (const field of fields.filter(({ name }) => Object.hasOwn(value, name))) {
+    copy[field.name] = await replaced(schema, field, value[field.name], `${path}.${field.name}`, replace);
+  }
+  return copy;
+}
+
+/**
+ * @param {Schema} schema
+ * @param {PersonalRecord} record
+ * @param {Field} field
+ * @param {unknown} value
+ * @param {string} path
+ */
+function draftField(schema, record, field, value, path) {
+  const { name } = field;
+  if (record.blobs.includes(name)) {
+    check(isFile(value), `${path}: expected a File, a Blob or bytes`);
+    return { name, isBlob: true, content: new Blob([value]) };
+  }
+  const json = JSON.stringify(decode(schema, field, encode(schema, field, value, path)));
+  const content = new Blob([json], { type: 'application/json' });
+  check(content.size <= MAX_JSON_BYTES, `${path}: expected at most 64 KiB`);
+  return { name, isBlob: false, content };
+}
+
+/**
+ * @param {Schema} schema
+ * @param {PersonalRecord} record
+ * @param {any} value
+ * @param {string} path
+ * @returns {Draft}
+ */
+function draftOf(schema, record, value, path) {
+  const { _about: about, _keptFor: keptFor, _replacing: replacing, ...given } = value;
+  const declared = /** @type {Field[]} */ (schema.types[record.name]);
+  const names = declared.map(({ name }) => name);
+  const hasNoOtherField = Object.keys(given).every((name) => names.includes(name));
+  check(hasNoOtherField, `${path}: expected the fields ${names.join(', ')}`);
+  encode(schema, { type: 'optional', of: { type: 'account' } }, about, `${path}._about`);
+  encode(schema, { type: 'optional', of: { type: 'text', max: 64 } }, keptFor, `${path}._keptFor`);
+  encode(schema, { type: 'optional', of: { type: 'hash' } }, replacing, `${path}._replacing`);
+
+  const values = new Map(Object.entries(given));
+  const fields = declared.map((field) =>
+    draftField(schema, record, field, values.get(field.name), `${path}.${field.name}`),
+  );
+  const bytes = fields.reduce((sum, { content }) => sum + content.size, 0);
+  check(bytes <= MAX_BYTES, `${path}: expected less than 8 MiB in all`, 'TOO_LARGE');
+  return { record, fields, terms: { about, keptFor, replacing } };
+}
+
+/**
+ * The root over the salted fields.
+ * @param {Draft} draft
+ * @param {string} ownRandom
+ * @param {string} nodeRandom
+ */
+async function rootOver({ fields }, ownRandom, nodeRandom) {
+  const entries = fields.map(async ({ name, isBlob, content }, index) => [
+    await sha256(tag('salts'), ownRandom, nodeRandom, index),
+    sizedText(name),
+    Number(isBlob),
+    uint(U32, content.size),
+    await sha256(new Uint8Array(await content.arrayBuffer())),
+  ]);
+  return rootOf(await Promise.all(entries));
+}
+
+/**
+ * Has the holders take a record. Of the gateway's answer only this is used: the holders' signatures, the end of validity,
+ * and the organisation if the caller named none. The rest must be what the caller has asked for.
+ * @param {Connection} connection
+ * @param {Schema} schema
+ * @param {string} sender
+ * @param {Draft} draft
+ */
+async function deposit(connection, schema, sender, draft) {
+  const { record, terms } = draft;
+  const random = toHex(crypto.getRandomValues(new Uint8Array(HASH_SIZE)));
+  const form = new FormData();
+  form.append('_random', random);
+  draft.fields.forEach(({ name, content }) => form.append(name, content, name));
+  const answer = await connection.json(`/v1/deposits/${schema.contract}/${record.name}${queryString(terms)}`, form);
+
+  const offered = answer?.attachment?.deposit;
+  const isWellFormed = offered?.terms?.dataClass && /^[0-9a-f]{64}$/.test(answer.random);
+  check(isWellFormed, 'the gateway has answered with no deposit', 'WRONG_DEPOSIT');
+  const wanted = {
+    terms: {
+      kind: record.name,
+      dataClass: { organisation: terms.keptFor ?? offered.terms.dataClass.organisation, name: record.retentionClass },
+      subject: terms.about ?? sender,
+      depositor: sender,
+      replaces: terms.replacing,
+      validUntil: offered.terms.validUntil,
+    },
+    root: await rootOver(draft, random, answer.random),
+    custody: offered.custody,
+  };
+  const [own, theirs] = [wanted, offered].map((value) => toHex(encode(schema, { type: 'Deposit' }, value, 'deposit')));
+  check(own === theirs, 'the gateway has deposited other data or terms; nothing was signed', 'WRONG_DEPOSIT');
+  return { deposit: wanted };
+}
+
+/**
+ * Checks that a call and its personal records fit their schema, without sending anything.
+ * @param {Schema} schema
+ * @param {string} name of the call
+ * @param {object} fields a snapshot, with its files
+ * @throws {LedgerError} MALFORMED or TOO_LARGE
+ */
+export async function checkCall(schema, name, fields) {
+  const rehearsed = await replaced(schema, { type: name }, fields, name, async (record, value, path) => {
+    draftOf(schema, record, value, path);
+    return PLACEHOLDER;
+  });
+  encodeCall(schema, name, rehearsed);
+}
+
+/**
+ * The fields of a call with each personal record deposited. Nothing is sent unless the whole call fits its schema.
+ * @param {Connection} connection
+ * @param {Schema} schema a trusted one
+ * @param {string} sender
+ * @param {string} name of the call
+ * @param {object} fields a snapshot, with its files
+ * @returns {Promise<object>}
+ * @throws {LedgerError} MALFORMED or TOO_LARGE; WRONG_DEPOSIT if the gateway lies; or that of the request
+ */
+export async function withDeposits(connection, schema, sender, name, fields) {
+  if (!schema.personal) {
+    return fields;
+  }
+  await checkCall(schema, name, fields);
+  return replaced(schema, { type: name }, fields, name, (record, value, path) =>
+    deposit(connection, schema, sender, draftOf(schema, record, value, path)),
+  );
+}

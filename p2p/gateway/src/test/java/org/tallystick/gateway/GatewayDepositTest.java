@@ -1,0 +1,115 @@
+package org.tallystick.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.projection.Town.FAMILY;
+import static org.tallystick.projection.Town.MUNICIPALITY;
+
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.projection.Grants;
+import org.tallystick.projection.Town;
+import org.tallystick.testkit.store.InMemoryAttachments;
+import tools.jackson.databind.JsonNode;
+
+/** Deposits over HTTP, at a node that holds the class. */
+class GatewayDepositTest extends GatewayFixture {
+    private static final String PATH = "/v1/deposits/grants/Bill";
+    private static final String BILL = part("name", "Saartje") + part("scan", "scanned");
+
+    @BeforeEach
+    void openAHolder() {
+        InMemoryAttachments attachments = new InMemoryAttachments();
+        gateway.publicScope("client");
+        open(Town.node(directory).attachments(attachments, attachments));
+        Town.decide(
+                ledger,
+                new SetClass(
+                        new DataClass("Town hall", "benefits"),
+                        1,
+                        0,
+                        List.of(ledger.nodeId().key())));
+        signIn(FAMILY);
+    }
+
+    private static String part(String name, String content) {
+        return "--edge\r\nContent-Disposition: form-data; name=\"" + name + "\"\r\n\r\n" + content + "\r\n";
+    }
+
+    private static String jsonPart(String name, String json) {
+        return part(name, json).replaceFirst("\r\n\r\n", "\r\nContent-Type: application/json\r\n\r\n");
+    }
+
+    private HttpResponse<String> deposit(String target, String parts) {
+        return send(request(target)
+                .header("content-type", "multipart/form-data; boundary=edge")
+                .POST(HttpRequest.BodyPublishers.ofString(parts + "--edge--\r\n")));
+    }
+
+    private JsonNode prove(PrivateKey sender, JsonNode attachment) {
+        JsonNode draft = json(post(
+                "/v1/contracts/grants/calls/Prove",
+                Map.of("sender", Town.id(sender).toString(), "call", Map.of("bill", attachment))));
+        Bytes signature =
+                sender.sign(Bytes.fromHex(draft.get("message").asString()).toArray());
+        List<String> signatures = List.of(sender.publicKey() + ":" + signature.toHex());
+        return json(post("/v1/transactions", Map.of("body", draft.get("body"), "signatures", signatures)));
+    }
+
+    @Test
+    void onlyTheDepositorCanNameADepositAndJavaReadsItBack() throws IOException {
+        String scan = "--edg\r\n".repeat(700_000);
+        JsonNode made = json(deposit(PATH, part("scan", scan) + part("name", "Zoë \"Z\"")));
+        Hash commitment = Hash.fromHex(made.get("commitment").asString());
+
+        assertThat(prove(MUNICIPALITY, made.get("attachment")).toString()).contains("WrongDeposit");
+        assertThat(prove(FAMILY, made.get("attachment")).at("/receipt/result")).isEqualTo(made.get("commitment"));
+        Grants.Bill read =
+                ledger.attachments().read(commitment, Town.id(FAMILY), "").as(Grants.Bill.class);
+        assertThat(read.name()).isEqualTo("Zoë \"Z\"");
+        assertThat(Bytes.wrap(read.scan().open().readAllBytes())).isEqualTo(Bytes.utf8(scan));
+
+        String random = part("_random", Hash.ZERO.toHex());
+        assertThat(Stream.of(1, 2)
+                        .map(again -> json(deposit(PATH, random + BILL)).at("/attachment/deposit/root")))
+                .as("a depositor cannot make the salts weak")
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void whatIsRefusedIsNeitherStoredNorQuoted() throws IOException {
+        String scan = part("scan", "Saartje");
+        assertThat(Stream.of(
+                                scan,
+                                BILL + part("Saartje", "Saartje"),
+                                BILL + part("name", "Saartje"),
+                                BILL + part("_random", "Saartje"),
+                                scan + jsonPart("name", "Saartje"),
+                                scan + jsonPart("name", "{\"Saartje\":1}"),
+                                scan + part("name", "Saartje".repeat(10_000)))
+                        .map(parts -> deposit(PATH, parts)))
+                .allSatisfy(answer -> {
+                    assertThat(outcome(answer)).isEqualTo("400 MALFORMED");
+                    assertThat(answer.body()).doesNotContain("Saartje");
+                });
+        assertThat(outcome(deposit(PATH + "?keptFor=Elsewhere", BILL))).isEqualTo("422 UnknownClass");
+        assertThat(outcome(deposit(PATH + "?keptFor=" + "x".repeat(65), BILL))).isEqualTo("400 MALFORMED");
+        assertThat(outcome(deposit("/v1/deposits/grants/Give", BILL))).isEqualTo("404 NOT_FOUND");
+        assertThat(outcome(post(PATH, "{}"))).isEqualTo("415 MALFORMED");
+
+        String head = "POST " + PATH + " HTTP/1.1\nHost: HOST\nContent-Length: ";
+        assertThat(status(raw(head + "8388609\n\n"))).isEqualTo("413");
+        assertThat(status(raw(head + "8388608\n\n"))).as("before its body").isEqualTo("401");
+        assertThat(ledger.attachments().usage().count()).isZero();
+    }
+}

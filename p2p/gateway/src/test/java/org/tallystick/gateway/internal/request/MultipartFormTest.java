@@ -1,0 +1,56 @@
+package org.tallystick.gateway.internal.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
+import org.tallystick.model.Bytes;
+
+class MultipartFormTest {
+    private static final String TYPE = "multipart/form-data; boundary=b";
+    private static final String FORM = """
+        --b
+        content-disposition: form-data; name=empty
+
+
+        --b
+        Content-Type: application/json
+        Content-Disposition: form-data; name="text"; filename="x; name=y"
+
+        "--b"
+
+        --b--""".replace("\n", "\r\n");
+
+    private static Map<String, FormPart> parse(String body) {
+        return MultipartForm.parse(TYPE, Bytes.utf8(body), 2);
+    }
+
+    @Test
+    void partsKeepTheirBytesHoweverTheBoundaryIsDeclared() {
+        Map<String, FormPart> expected = Map.of(
+                "empty", new FormPart(false, Bytes.EMPTY), "text", new FormPart(true, Bytes.utf8("\"--b\"\r\n")));
+        assertThat(parse(FORM)).isEqualTo(expected);
+        assertThat(MultipartForm.parse("Multipart/Form-Data; charset=UTF-8; boundary=\"b\"", Bytes.utf8(FORM), 2))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aFormThatIsCutShortAnywhereIsRejected() {
+        for (int length = 0; length < FORM.length(); length++) {
+            String cut = FORM.substring(0, length);
+            assertThatThrownBy(() -> parse(cut)).isInstanceOf(HttpProblem.class);
+        }
+    }
+
+    @Test
+    void partsAndTheirHeadsAreBounded() {
+        assertThatThrownBy(() -> MultipartForm.parse(TYPE, Bytes.utf8(FORM), 1))
+                .hasMessageContaining("at most 1 parts");
+        assertThatThrownBy(() -> parse(FORM.replace("empty", "x".repeat(2_000))))
+                .hasMessageContaining("bytes of headers");
+        assertThatThrownBy(() -> parse(FORM.replace("empty", "text"))).hasMessageContaining("each name once");
+    }
+}

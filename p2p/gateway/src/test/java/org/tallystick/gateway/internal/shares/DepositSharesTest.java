@@ -1,0 +1,67 @@
+package org.tallystick.gateway.internal.shares;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+class DepositSharesTest {
+    private static final int LARGEST = 8 << 20;
+
+    private final Set<Hash> unnamed = new HashSet<>();
+    private final DepositShares shares = new DepositShares(unnamed::contains);
+
+    private static GatewayPayer member(String organisation, int account) {
+        return new GatewayPayer(Tier.MEMBER, List.of(organisation, organisation + account));
+    }
+
+    /** Deposits until it is refused; returns how often it was not. */
+    private int fill(GatewayPayer payer, int bytes) {
+        for (int count = 0; ; count++) {
+            try {
+                Hash commitment = Sha256.hash(Bytes.utf8("deposit " + unnamed.size()));
+                shares.take(payer, bytes).finish(Optional.of(commitment));
+                unnamed.add(commitment);
+            } catch (HttpProblem full) {
+                return count;
+            }
+        }
+    }
+
+    @Test
+    void moreAccountsGainNothingAgainstOtherOrganisationsAndTiers() {
+        int taken = 0;
+        for (int account = 0; account < 20; account++) {
+            taken += fill(member("town", account), LARGEST);
+        }
+        assertThat(taken).isEqualTo(16);
+        assertThat(fill(member("school", 0), LARGEST)).isEqualTo(6);
+        assertThat(fill(new GatewayPayer(Tier.RESERVED, List.of("town", "town0")), LARGEST))
+                .isEqualTo(11);
+    }
+
+    @Test
+    void smallDepositsAreBoundedInNumberUntilTheyAreNamedOrLapse() {
+        assertThat(fill(member("town", 0), 1)).isEqualTo(342);
+        unnamed.clear();
+        assertThat(fill(member("town", 0), 1)).isEqualTo(342);
+    }
+
+    @Test
+    void memoryIsHeldUntilTheHoldersHaveAnswered() {
+        DepositShares.Held first = shares.take(member("town", 0), LARGEST);
+        assertThatThrownBy(() -> shares.take(member("town", 0), LARGEST)).hasMessageContaining("under way");
+        shares.take(member("school", 0), LARGEST);
+        first.finish(Optional.empty());
+        shares.take(member("town", 0), LARGEST);
+    }
+}
