@@ -49,7 +49,10 @@ public sealed interface VerificationResult {
             return calls(contract).stream().findFirst();
         }
 
-        /** All calls of a contract that are proven to have succeeded, in order; a batch can have several. */
+        /**
+         * All calls of a contract that are proven to have succeeded, in order; a batch can have several. A call that was due
+         * had {@link BatchContract#KEEPER} as its sender, and not the sender of its transaction.
+         */
         public List<Call<?>> calls(RecordContract contract) throws MalformedException {
             List<Call<?>> calls = new ArrayList<>();
             for (Claim claim : proof.claims()) {

@@ -82,6 +82,7 @@ final class TownPages {
             "office/upload.js",
             "auditor/breakdown.js",
             "auditor/csv.js",
+            "auditor/bookings.js",
             "auditor/evidence.js",
             "auditor/journal.js",
             "auditor/lines.js",

@@ -7,6 +7,7 @@ import { verifyStatement } from '../../tallystick.js';
 import { formatUnits } from '../common/amounts.js';
 import { town } from '../common/state.js';
 import { t } from '../texts/texts.js';
+import { callsOf, isSamePayment, named, paymentsOf } from './bookings.js';
 import { ensureProven, linesOf, unitsOf } from './journal.js';
 
 /**
@@ -22,20 +23,8 @@ export async function proveLine(journal, line) {
     checkGrant(journal, line, proof);
     return t('evidence.grant', { height: proof.height });
   }
-  checkBooking(journal, line, proof);
-  const upTo = await checkConsent(line, proof);
+  const upTo = await checkConsent(line, proof, paymentsOf(journal, line, proof));
   return t('evidence.payment', { most: formatUnits(journal.offer, upTo), height: proof.height });
-}
-
-/**
- * The fields of an event of the contract `entitlement`, which the transaction must have.
- * @param {ProvenTransaction} proof
- * @param {string} name
- */
-function provenEvent(proof, name) {
-  const event = proof.events.find((candidate) => candidate.contract === 'entitlement' && candidate.name === name);
-  ensureProven(event?.value);
-  return event.value;
 }
 
 /**
@@ -45,27 +34,12 @@ function provenEvent(proof, name) {
  * @param {ProvenTransaction} proof
  */
 function checkGrant(journal, line, proof) {
-  const { owner, granted } = provenEvent(proof, 'Granted');
   const ofChild = linesOf(journal, 'GRANTED').filter(({ person }) => person === line.person);
-  const soFar = ofChild.slice(0, ofChild.indexOf(line) + 1);
-  ensureProven(owner.scheme.name === journal.scheme && owner.person === line.person);
-  ensureProven(Number(granted) === unitsOf(soFar));
-}
-
-/**
- * @param {Journal} journal
- * @param {JournalLine} line a payment or refund
- * @param {ProvenTransaction} proof
- */
-function checkBooking(journal, line, proof) {
-  const { purchase, person, booking } = provenEvent(proof, 'Booked').payment;
-  ensureProven(purchase.scheme.name === journal.scheme && purchase.shop === line.shop);
-  ensureProven(person === line.person && booking === 'PAID');
-
-  const isRefund = proof.call.name === 'Refund';
-  const amount = isRefund ? proof.call.value.amount : purchase.amount;
-  ensureProven(isRefund === (line.posting === 'REFUNDED'));
-  ensureProven(Number(amount) === line.units);
+  const total = unitsOf(ofChild.slice(0, ofChild.indexOf(line) + 1));
+  const grants = named(proof.events, 'Granted').filter(
+    ({ owner }) => owner.scheme.name === journal.scheme && owner.person === line.person,
+  );
+  ensureProven(grants.some(({ granted }) => Number(granted) === total));
 }
 
 /**
@@ -73,21 +47,23 @@ function checkBooking(journal, line, proof) {
  * earlier one. The signed statement is a `Pass` for at most an amount, or a `Consent` to one purchase.
  * @param {JournalLine} line a payment or refund
  * @param {ProvenTransaction} proof of the line's own transaction
+ * @param {{card: string, number: string}[]} payments that the line can be about
  * @returns {Promise<number>} the units that the holder signed for
  */
-async function checkConsent(line, proof) {
-  ensureProven(line.consent);
+async function checkConsent(line, proof, payments) {
+  ensureProven(line.consent && payments.length > 0);
   const opening = line.consent === line.transaction ? proof : await session.client.proveTransaction(line.consent);
-  const { pass, consent } = opening.call.value;
-  const signed = pass ?? consent;
-  ensureProven(opening.status === 'SUCCEEDED' && signed);
+  const call = callsOf(opening).find(({ value }) => {
+    const given = value?.pass ?? value?.consent;
+    return given && payments.some((id) => isSamePayment(id, { card: given.signer, number: given.statement.number }));
+  });
+  ensureProven(opening.status === 'SUCCEEDED' && call);
 
-  const payment = provenEvent(proof, 'Booked').id;
+  const { pass, consent } = call.value;
   const upTo = Number(pass ? pass.statement.upTo : consent.statement.purchase.amount);
-  ensureProven(signed.signer === payment.card && signed.statement.number === payment.number);
   ensureProven(upTo >= line.units);
 
   const schema = await session.client.schema('entitlement');
-  ensureProven(await verifyStatement(town.chainId, schema, pass ? 'Pass' : 'Consent', signed));
+  ensureProven(await verifyStatement(town.chainId, schema, pass ? 'Pass' : 'Consent', pass ?? consent));
   return upTo;
 }

@@ -172,6 +172,7 @@ export const EN = {
   'transaction.outcome': 'Outcome',
   'transaction.sender': 'Signed by',
   'transaction.call': 'Call: {name}',
+  'transaction.parts': 'Calls',
   'transaction.part': 'Call {number}: {name}',
   'transaction.event': 'Event: {name}',
 

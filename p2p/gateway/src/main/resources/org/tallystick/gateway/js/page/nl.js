@@ -178,6 +178,7 @@ export const NL = {
   'transaction.outcome': 'Uitkomst',
   'transaction.sender': 'Ondertekend door',
   'transaction.call': 'Opdracht: {name}',
+  'transaction.parts': 'Opdrachten',
   'transaction.part': 'Opdracht {number}: {name}',
   'transaction.event': 'Gebeurtenis: {name}',
 

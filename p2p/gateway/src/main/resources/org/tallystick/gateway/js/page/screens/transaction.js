@@ -65,15 +65,16 @@ function transactionProofCard({ id, status, receipt }) {
 function partsCard({ parts, revertedPart }) {
   const items = parts?.map((part, place) => {
     const { contract, name } = part.call;
-    const heading = phrase('transaction.part', { number: place + 1, name: title(null, name) });
-    const known = facts(
-      [t('transaction.outcome'), place === revertedPart ? statusBadge('bad', 'REVERTED') : null],
-      [t('common.contract'), link(`contracts/${contract}`, contract)],
-      [t('common.answer'), answerOf(part)],
-    );
-    return [el('p', el('strong', heading)), known, fields(part.call)];
+    const heading = el('strong', phrase('transaction.part', { number: place + 1, name: title(null, name) }));
+    const outcome = place === revertedPart && [' ', statusBadge('bad', 'REVERTED')];
+    const answer = answerOf(part);
+    return [
+      el('p', heading, ' · ', link(`contracts/${contract}`, contract), outcome),
+      fields(part.call),
+      answer !== null && el('p', `${t('common.answer')}: `, answer),
+    ];
   });
-  return items && card(t('contract.calls'), lines(items));
+  return items && card(t('transaction.parts'), lines(items));
 }
 
 /** @param {Receipt} receipt */

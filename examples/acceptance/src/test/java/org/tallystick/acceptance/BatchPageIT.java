@@ -1,0 +1,61 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.acceptance.PageIT.go;
+import static org.tallystick.acceptance.PageIT.press;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Receipt;
+import org.tallystick.projection.Grants;
+import org.tallystick.projection.Town;
+
+/** How the page shows a transaction with several calls, and how its forms take "no limit". */
+class BatchPageIT extends InBrowser {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void eachCallIsShownAndProvenAndAFormTakesNoLimit() throws Exception {
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+        try (Ledger ledger = Town.node(directory).service(gateway).open()) {
+            ledger.ready().join();
+            AccountClient town = ledger.account(Town.MUNICIPALITY);
+            Call<?> issue = new TokenContract.Issue("SWIM", Town.id(Town.FAMILY), Amount.of(5));
+            Receipt reverted =
+                    town.callAll(issue, new Grants.Withdraw(7)).join().receiptOrThrow();
+            Receipt done =
+                    town.callAll(issue, Town.grant(1, 30_000, "bicycle")).join().receiptOrThrow();
+            Page page = visitor("en", 1_280, gateway.uri().toString());
+
+            for (Receipt receipt : List.of(reverted, done)) {
+                go(page, "transactions/" + receipt.transactionId());
+                see(page, receipt.succeeded() ? "Municipality granted €300.00 to" : "Call 2: There is no grant 7.");
+                see(page, "Call 1: Issue");
+                press(page, "Check this yourself");
+                see(page, "Validators that signed for it");
+            }
+            inspect(page, "batch");
+
+            go(page, "contracts/access");
+            page.click("summary:text-is('Grant')");
+            Locator form = page.locator("details[open]");
+            form.getByLabel("Role").fill("payer");
+            form.getByLabel("Account").fill(Town.id(Town.FAMILY).toString());
+            form.getByLabel("Up to").fill("no limit");
+            see(page, "maximum: no limit");
+            page.context().close();
+        }
+        assertThat(errors).isEmpty();
+    }
+}
