@@ -1,0 +1,50 @@
+package org.tallystick.internal.code.check;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What an author should write instead of a type or member that is not on the allow list; from {@code advice.txt}. */
+final class Advice {
+    static final String GENERAL = "use what contract-code.md lists, or write it in the contract's own classes";
+    static final String STATE = "keep what changes in a table or a value of the contract";
+    static final String CONSTANTS = "use List.of, List.copyOf or Collections.unmodifiableSortedMap for constants, and "
+            + STATE;
+
+    private static final Map<String, String> BY_NAME = read();
+
+    private Advice() {}
+
+    /** The advice for a type by its internal name, or for a member as {@code type/name}; else that for its package. */
+    static String insteadOf(String name) {
+        for (int end = name.length(); end > 0; end = name.lastIndexOf('/', end - 1)) {
+            String advice = BY_NAME.get(name.substring(0, end));
+            if (advice != null) {
+                return advice;
+            }
+        }
+        return GENERAL;
+    }
+
+    /** The advice that is written for exactly this name. */
+    static Optional<String> exactly(String name) {
+        return Optional.ofNullable(BY_NAME.get(name));
+    }
+
+    private static Map<String, String> read() {
+        Map<String, String> byName = new HashMap<>();
+        String advice = GENERAL;
+        for (String line : AllowList.lines("advice")) {
+            if (!line.startsWith(" ")) {
+                advice = line;
+                continue;
+            }
+            List<String> words = AllowList.words(line);
+            for (String name : words.subList(1, words.size())) {
+                byName.put(words.get(0) + "/" + name, advice);
+            }
+        }
+        return Map.copyOf(byName);
+    }
+}

@@ -1,0 +1,158 @@
+package org.tallystick.internal.code.check;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The types and members of the JDK and of the library that contract code may use. The list never asks the running JDK, so
+ * its verdict is the same on every one. Immutable.
+ *
+ * <p>It is read from the text files beside this class. A line at the margin is a type: its internal name, its {@link Trait}s,
+ * and after {@code extends} the listed type whose members it inherits. An indented line is a member of that type: its name, its
+ * descriptor as {@code javap -s} prints it, {@code pure} if it is so, its {@link Charge} and its {@link Condition}.
+ *
+ * <p>A member belongs on the list only if its result and the calls that it makes to contract code are the same on every JDK, and
+ * its charge bounds its work and its memory.
+ */
+final class AllowList {
+    static final String OBJECT = "java/lang/Object";
+    static final String ENUM = "java/lang/Enum";
+    static final String RECORD = "java/lang/Record";
+
+    private static final List<String> FILES = List.of("lang", "util", "stream", "time", "library");
+    private static final Map<String, Listed> TYPES = read();
+
+    private AllowList() {}
+
+    /** What contract code may do with a type, besides naming it. */
+    enum Trait {
+        /** Extend it, implement it, or write a lambda for it. */
+        SUPERTYPE,
+        /** Catch it. */
+        CATCHABLE,
+        /** Turn it into text, since {@code toString} gives the same on every node. */
+        TEXT,
+        /** Keep it in a field of the contract: it cannot change, and holds no object of the contract. */
+        IMMUTABLE,
+        /** Compare it with {@code ==}; it is also text and immutable. */
+        ENUM
+    }
+
+    /** What must be known of the operands where a member is called. */
+    enum Condition {
+        ALWAYS,
+        /** The last operand is turned into text, so its type must have {@link Trait#TEXT} or a written {@code toString}. */
+        PRINTS,
+        /** The first argument gives the key of a comparator, so it must be a pure lambda that is written in place. */
+        KEY,
+        /** The receiver must come straight from {@code filter}, or the JDK may skip the steps before it. */
+        FILTERED,
+        /** The first argument must be a date or a month; between instants the JDKs round differently. */
+        DATES
+    }
+
+    /**
+     * A method, constructor or static final field.
+     *
+     * @param pure it changes nothing, costs no resource units, and calls only pure code
+     */
+    record Member(boolean pure, Charge charge, Condition condition) {
+        static final Member FREE = new Member(true, Charge.NONE, Condition.ALWAYS);
+    }
+
+    /**
+     * A type.
+     *
+     * @param parent the type whose members it inherits; null for Object
+     * @param members by {@link AllowList#key}
+     */
+    record Listed(Set<Trait> traits, String parent, Map<String, Member> members) {
+        Listed {
+            traits = Set.copyOf(traits);
+            members = Map.copyOf(members);
+        }
+    }
+
+    /** The types of the text files, by internal name. */
+    static Map<String, Listed> types() {
+        return TYPES;
+    }
+
+    /** What identifies a member within its type. */
+    static String key(String name, String descriptor) {
+        return name + " " + descriptor;
+    }
+
+    /** The lines of a text file beside this class, without comments and empty lines. */
+    static List<String> lines(String file) {
+        try (InputStream in = AllowList.class.getResourceAsStream(file + ".txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the library's jar cannot be read", e);
+        }
+    }
+
+    private static Map<String, Listed> read() {
+        Map<String, Listed> types = new HashMap<>();
+        for (String file : FILES) {
+            List<String> lines = lines(file);
+            int next = 0;
+            while (next < lines.size()) {
+                String[] header = lines.get(next++).split(" extends ", 2);
+                Map<String, Member> members = new HashMap<>();
+                while (next < lines.size() && lines.get(next).startsWith(" ")) {
+                    List<String> words = words(lines.get(next++));
+                    members.put(key(words.get(0), words.get(1)), member(words.subList(2, words.size())));
+                }
+                List<String> words = words(header[0]);
+                String name = words.get(0);
+                String parent = header.length > 1 ? header[1] : OBJECT;
+                Set<Trait> traits = traits(words.subList(1, words.size()));
+                types.put(name, new Listed(traits, name.equals(OBJECT) ? null : parent, members));
+            }
+        }
+        return Map.copyOf(types);
+    }
+
+    static List<String> words(String line) {
+        return List.of(line.trim().split(" ", -1));
+    }
+
+    private static Set<Trait> traits(List<String> words) {
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        words.forEach(word -> traits.add(Trait.valueOf(word.toUpperCase(Locale.ROOT))));
+        if (traits.contains(Trait.ENUM)) {
+            traits.addAll(List.of(Trait.TEXT, Trait.IMMUTABLE));
+        }
+        return traits;
+    }
+
+    private static Member member(List<String> words) {
+        boolean pure = false;
+        Charge charge = Charge.NONE;
+        Condition condition = Condition.ALWAYS;
+        for (String word : words) {
+            String constant = word.toUpperCase(Locale.ROOT);
+            if (word.equals("pure")) {
+                pure = true;
+            } else if (Arrays.stream(Charge.values()).anyMatch(known -> known.name().equals(constant))) {
+                charge = Charge.valueOf(constant);
+            } else {
+                condition = Condition.valueOf(constant);
+            }
+        }
+        return new Member(pure, charge, condition);
+    }
+}

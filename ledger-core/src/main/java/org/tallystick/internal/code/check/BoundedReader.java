@@ -1,0 +1,80 @@
+package org.tallystick.internal.code.check;
+
+import java.util.Objects;
+import org.objectweb.asm.ClassReader;
+import org.tallystick.model.Bytes;
+
+/**
+ * Reads a class file that anyone may have made, with work and memory in proportion to its size and without recursion. ASM
+ * alone trusts the counts and lengths in a file. Whatever is wrong shows as a {@link RuntimeException}.
+ */
+final class BoundedReader extends ClassReader {
+    /** What javac writes needs at most a tenth of this. */
+    private static final int MAX_READS_PER_BYTE = 100;
+
+    private static final int CONSTANT_DYNAMIC = 17;
+
+    /** Numbers and characters read so far. It has no initialiser, since ASM's constructor already reads. */
+    private long reads;
+
+    BoundedReader(Bytes file) {
+        super(file.toArray());
+    }
+
+    /** Whether the file has a constant that a bootstrap method computes. ASM follows these by recursion. */
+    boolean hasDynamicConstant() {
+        for (int item = 1; item < getItemCount(); item++) {
+            int offset = getItem(item); // 0 for the second half of a long
+            if (offset > 0 && readByte(offset - 1) == CONSTANT_DYNAMIC) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Counts work that was caused by this file. */
+    void spend(int work) {
+        reads += work;
+        if (reads > (long) MAX_READS_PER_BYTE * size()) {
+            throw new IllegalArgumentException("the class file refers to its own parts too often");
+        }
+    }
+
+    @SuppressWarnings("deprecation") // the only field that is set while ASM's constructor runs
+    private int size() {
+        return b.length;
+    }
+
+    @Override
+    public int readUnsignedShort(int offset) {
+        spend(1);
+        return super.readUnsignedShort(offset);
+    }
+
+    @Override
+    public int readInt(int offset) {
+        spend(1);
+        return super.readInt(offset);
+    }
+
+    /** Gives the attributes of annotations a name that ASM does not know, so that it skips them without recursion. */
+    @Override
+    public String readUTF8(int offset, char[] buffer) {
+        String text = super.readUTF8(offset, buffer);
+        if (text == null) {
+            return null;
+        }
+        spend(text.length() / 8);
+        boolean namesAnnotations =
+                (text.startsWith("Runtime") && text.endsWith("Annotations") && !text.contains("/"))
+                        || text.equals("AnnotationDefault");
+        return namesAnnotations ? text + "$skipped" : text;
+    }
+
+    @Override
+    public byte[] readBytes(int offset, int length) {
+        Objects.checkFromIndexSize(offset, length, size());
+        spend(length);
+        return super.readBytes(offset, length);
+    }
+}

@@ -1,0 +1,178 @@
+package org.tallystick.internal.code.check;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.tallystick.internal.code.check.AllowList.Condition;
+import org.tallystick.internal.code.check.AllowList.Trait;
+import org.tallystick.internal.code.check.Members.Target;
+import org.tallystick.internal.code.check.Operand.Origin;
+
+/** The rules for calls: direct ones, method references, and what javac leaves to bootstrap methods. */
+final class CallRules {
+    private static final String HASH_CODE = AllowList.key("hashCode", "()I");
+    private static final Set<String> RECORD_METHODS =
+            Set.of(HASH_CODE, Members.TO_STRING, AllowList.key("equals", "(Ljava/lang/Object;)Z"));
+    private static final Set<String> DATES = Set.of("java/time/LocalDate", "java/time/YearMonth");
+
+    private final Site site;
+    private final Members members;
+
+    CallRules(Site site) {
+        this.site = site;
+        this.members = site.members();
+    }
+
+    /**
+     * A call of a method or constructor.
+     *
+     * @param kind the tag of a method handle, such as {@link Opcodes#H_INVOKESTATIC}
+     * @param operands the receiver, if there is one, and the arguments
+     */
+    record Invocation(int kind, String owner, String name, String descriptor, List<Operand> operands) {
+        String member() {
+            return AllowList.key(name, descriptor);
+        }
+
+        boolean isVirtual() {
+            return kind == Opcodes.H_INVOKEVIRTUAL || kind == Opcodes.H_INVOKEINTERFACE;
+        }
+
+        Operand firstArgument() {
+            return operands.get(kind == Opcodes.H_INVOKESTATIC ? 0 : 1);
+        }
+
+        /** The type whose text is made. {@code super.toString()} runs the method of its owner, whatever the receiver. */
+        String printedType() {
+            boolean isSuperCall = kind == Opcodes.H_INVOKESPECIAL && member().equals(Members.TO_STRING);
+            return isSuperCall ? owner : operands.get(operands.size() - 1).type();
+        }
+    }
+
+    /** Checks a call, and adds it to the call graph. */
+    void check(String caller, Invocation call) {
+        String member = call.member();
+        Target target = members.resolve(call.owner(), member);
+        if (member.equals(HASH_CODE) && !call.owner().equals("java/lang/String")) {
+            site.refuse(Problems.simpleName(call.owner()) + ".hashCode", Advice.insteadOf("java/lang/Object/hashCode"));
+        } else if (target instanceof Target.Own own) {
+            OwnClass declarer = own.declarer();
+            boolean isFixed = !call.isVirtual()
+                    || declarer.is(Opcodes.ACC_FINAL)
+                    || declarer.declares(member, Opcodes.ACC_FINAL | Opcodes.ACC_PRIVATE);
+            boolean isDefault = declarer.is(Opcodes.ACC_INTERFACE) && !declarer.declares(member, Opcodes.ACC_STATIC);
+            site.purity()
+                    .calls(caller, isFixed && !isDefault ? Purity.method(declarer.name(), member) : Purity.any(member));
+            if (member.equals(Members.TO_STRING) && call.kind() != Opcodes.H_INVOKESTATIC) {
+                site.requireText(call.printedType());
+            }
+        } else if (target instanceof Target.Allowed allowed) {
+            checkCondition(allowed.member().condition(), call);
+            if (!allowed.member().pure()) {
+                site.purity().effect(caller, site.place(), Problems.simpleName(call.owner()) + "." + call.name());
+            } else if (call.isVirtual() && members.has(allowed.declarer(), Trait.SUPERTYPE)) {
+                site.purity().calls(caller, Purity.any(member));
+            }
+        } else {
+            site.refuseMember(call.owner(), call.name());
+        }
+    }
+
+    private void checkCondition(Condition condition, Invocation call) {
+        String what = Problems.simpleName(call.owner()) + "." + call.name();
+        switch (condition) {
+            case ALWAYS -> {}
+            case PRINTS -> site.requireText(call.printedType());
+            case KEY -> {
+                if (call.firstArgument().origin() == Origin.LAMBDA) {
+                    site.purity().require(call.firstArgument().lambda());
+                } else {
+                    site.refuse(what, "write the key here, as a lambda or method reference, so that it can be checked");
+                }
+            }
+            case FILTERED -> {
+                if (call.operands().get(0).origin() != Origin.FILTER) {
+                    site.refuse(what, "use size(), or count straight after filter; else Java may skip steps");
+                }
+            }
+            case DATES -> {
+                if (!DATES.contains(call.firstArgument().type())) {
+                    site.refuse(what + " of what is no date", Advice.insteadOf("java/time/Instant/until"));
+                }
+            }
+        }
+    }
+
+    /**
+     * Checks a lambda or method reference.
+     *
+     * @param name of the interface's method
+     * @param descriptor takes what is captured, and gives the interface
+     * @param arguments of the bootstrap method: the erased method, its implementation, and the method with its actual types
+     * @return its node in the call graph
+     */
+    String checkLambda(String name, String descriptor, Object[] arguments) {
+        Type erased = (Type) arguments[0];
+        Handle body = (Handle) arguments[1];
+        Type actual = (Type) arguments[2];
+        String implemented = Type.getReturnType(descriptor).getInternalName();
+        if (members.isKnown(implemented) && members.own(implemented).isEmpty()) {
+            ClassCheck.requireSupertype(site, implemented);
+        }
+        site.requireKnown(erased);
+        site.requireKnown(actual);
+        String lambda = site.purity().lambda();
+        site.purity().calls(Purity.any(AllowList.key(name, erased.getDescriptor())), lambda);
+        if (body.getTag() < Opcodes.H_INVOKEVIRTUAL) {
+            site.refuseByteCode("a handle of a field");
+            return lambda;
+        }
+        // The JVM casts every operand to the type that is stated here. To the rules, any primitive is as good as a Long.
+        List<Operand> operands = Stream.of(Type.getType(descriptor), actual)
+                .flatMap(method -> Arrays.stream(method.getArgumentTypes()))
+                .map(type -> Operand.of(type.getSort() < Type.ARRAY ? "java/lang/Long" : type.getInternalName()))
+                .toList();
+        check(lambda, new Invocation(body.getTag(), body.getOwner(), body.getName(), body.getDesc(), operands));
+        return lambda;
+    }
+
+    /** Checks the operands of {@code +} on texts. The JVM has verified that they are of the types in the descriptor. */
+    void checkConcatenation(String descriptor, Object[] constants) {
+        for (Type part : Type.getArgumentTypes(descriptor)) {
+            if (part.getSort() >= Type.ARRAY) {
+                site.requireText(part.getInternalName());
+            }
+        }
+        for (Object constant : constants) {
+            if (!(constant instanceof String)) {
+                site.refuseByteCode("a constant in a concatenation that is no text");
+            }
+        }
+    }
+
+    /**
+     * Checks that {@code equals}, {@code hashCode} or {@code toString} of a record is generated only as that very method, so
+     * that the rules for calling it cannot be avoided.
+     */
+    void checkRecordMethod(String enclosing, String name, Object[] arguments) {
+        OwnClass type = site.type();
+        boolean isAsJavacWrites = type.isRecord()
+                && RECORD_METHODS.contains(enclosing)
+                && enclosing.startsWith(name + " ")
+                && type.declares(enclosing, Opcodes.ACC_FINAL)
+                && !type.declares(enclosing, Opcodes.ACC_STATIC)
+                && Type.getObjectType(type.name()).equals(arguments[0]);
+        for (int i = 2; i < arguments.length; i++) {
+            isAsJavacWrites &= arguments[i] instanceof Handle getter
+                    && getter.getTag() == Opcodes.H_GETFIELD
+                    && getter.getOwner().equals(type.name());
+        }
+        if (!isAsJavacWrites) {
+            site.refuseByteCode("a generated method of a record in another place");
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package org.tallystick.internal.code.check;
+
+/** What the brake charges, as steps and as bytes, before a member of the allow list is called. */
+public enum Charge {
+    /** Nothing: the cost is bounded by a small constant, or is paid in resource units. */
+    NONE,
+    /** The sum of the sizes of the receiver and the arguments: characters, bytes or elements. */
+    SIZE,
+    /** As {@link #SIZE}, with all that the elements hold. */
+    DEEP,
+    /** As {@link #DEEP}, without the receiver. */
+    ARGUMENTS,
+    /** The product of the deep sizes of the receiver and the arguments, each plus one. */
+    PRODUCT,
+    /** The value of the one {@code int} argument. */
+    COUNT,
+    /** The second argument minus the first. */
+    RANGE
+}

@@ -1,0 +1,93 @@
+package org.tallystick.internal.code.check;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.objectweb.asm.Type;
+import org.tallystick.internal.code.check.AllowList.Condition;
+import org.tallystick.internal.code.check.AllowList.Listed;
+import org.tallystick.internal.code.check.AllowList.Member;
+import org.tallystick.internal.code.check.AllowList.Trait;
+
+/**
+ * The part of the allow list that follows from a rule: the data of the library, with which a contract asks the built-in
+ * contracts and reads their answers.
+ *
+ * <ul>
+ *   <li>Of a public record in the packages {@code model} and {@code contract}, or below: the accessors. In {@code contract}
+ *       also the canonical constructor.
+ *   <li>Of a public enum there: the constants and {@code values()}.
+ *   <li>A public sealed interface there may be named.
+ * </ul>
+ */
+final class LibraryRecords {
+    private static final String CONTRACT = "org/tallystick/contract/";
+    private static final String MODEL = "org/tallystick/model/";
+
+    private LibraryRecords() {}
+
+    /** What the rule allows of a type, by its internal name. */
+    static Optional<Listed> find(String name) {
+        return load(name).filter(type -> Modifier.isPublic(type.getModifiers())).flatMap(LibraryRecords::describe);
+    }
+
+    private static Optional<Class<?>> load(String name) {
+        boolean isInPackages = name.startsWith(CONTRACT) || name.startsWith(MODEL);
+        // A class loader remembers every name that it was asked for, so it is asked only for those that exist.
+        if (!isInPackages || name.contains(".") || LibraryRecords.class.getResource("/" + name + ".class") == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Class.forName(name.replace('/', '.'), false, LibraryRecords.class.getClassLoader()));
+        } catch (ClassNotFoundException | NoClassDefFoundError e) { // a file system that ignores case found the file
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Listed> describe(Class<?> type) {
+        if (type.isRecord()) {
+            return Optional.of(new Listed(Set.of(), AllowList.RECORD, membersOfRecord(type)));
+        }
+        if (type.isEnum()) {
+            Set<Trait> traits = Set.of(Trait.ENUM, Trait.TEXT, Trait.IMMUTABLE);
+            return Optional.of(new Listed(traits, AllowList.ENUM, membersOfEnum(type)));
+        }
+        boolean isVariant = type.isInterface() && type.isSealed();
+        return isVariant ? Optional.of(new Listed(Set.of(), AllowList.OBJECT, Map.of())) : Optional.empty();
+    }
+
+    private static Map<String, Member> membersOfRecord(Class<?> type) {
+        Map<String, Member> members = new HashMap<>();
+        RecordComponent[] components = type.getRecordComponents();
+        for (RecordComponent component : components) {
+            String descriptor = Type.getMethodDescriptor(component.getAccessor());
+            members.put(AllowList.key(component.getName(), descriptor), Member.FREE);
+        }
+        if (Type.getInternalName(type).startsWith(CONTRACT)) {
+            Type[] parameters = Arrays.stream(components)
+                    .map(component -> Type.getType(component.getType()))
+                    .toArray(Type[]::new);
+            members.put(
+                    AllowList.key("<init>", Type.getMethodDescriptor(Type.VOID_TYPE, parameters)),
+                    new Member(true, Charge.SIZE, Condition.ALWAYS));
+        }
+        return members;
+    }
+
+    private static Map<String, Member> membersOfEnum(Class<?> type) {
+        Map<String, Member> members = new HashMap<>();
+        String descriptor = Type.getDescriptor(type);
+        members.put(AllowList.key("values", "()[" + descriptor), Member.FREE);
+        for (Field field : type.getDeclaredFields()) {
+            if (field.isEnumConstant()) {
+                members.put(AllowList.key(field.getName(), descriptor), Member.FREE);
+            }
+        }
+        return members;
+    }
+}

@@ -1,0 +1,156 @@
+package org.tallystick.internal.code.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.objectweb.asm.Opcodes;
+import org.tallystick.internal.code.check.AllowList.Condition;
+import org.tallystick.internal.code.check.AllowList.Listed;
+import org.tallystick.internal.code.check.AllowList.Member;
+import org.tallystick.internal.code.check.AllowList.Trait;
+import org.tallystick.model.ContractCode;
+
+/**
+ * Finds what a name in the code of one contract refers to: something of its own classes, or something on the allow list.
+ * Inheritance is resolved from the class files and the list, never by the running JDK. Types have their internal names, such
+ * as {@code java/util/List}. For one thread.
+ */
+public final class Members {
+    /** The most types that a class may inherit from, itself included. */
+    static final int MAX_ANCESTORS = 32;
+
+    static final String TO_STRING = AllowList.key("toString", "()Ljava/lang/String;");
+
+    private static final String CLONE = AllowList.key("clone", "()Ljava/lang/Object;");
+    private static final Member ARRAY_CLONE = new Member(true, Charge.SIZE, Condition.ALWAYS);
+
+    private final Map<String, OwnClass> own = new HashMap<>();
+    private final Map<String, List<String>> ancestors = new HashMap<>();
+    private final Map<String, Optional<Listed>> libraryRecords = new HashMap<>();
+
+    /** For code in which {@link CodeCheck} has found no problem. */
+    public Members(ContractCode code) {
+        this(code.classes().values().stream()
+                .map(file -> OwnClass.read(new BoundedReader(file)))
+                .toList());
+    }
+
+    Members(List<OwnClass> classes) {
+        classes.forEach(type -> own.put(type.name(), type));
+    }
+
+    /** What a reference to a field or method means. */
+    sealed interface Target {
+        /** A member that a class of the contract declares. */
+        record Own(OwnClass declarer) implements Target {}
+
+        /** A member on the allow list. */
+        record Allowed(String declarer, Member member) implements Target {}
+
+        /** Anything else. */
+        record Refused() implements Target {}
+    }
+
+    /** What the brake charges for a call; nothing for the contract's own methods, whose steps it counts. */
+    public Charge charge(String owner, String name, String descriptor) {
+        return resolve(owner, AllowList.key(name, descriptor)) instanceof Target.Allowed allowed
+                ? allowed.member().charge()
+                : Charge.NONE;
+    }
+
+    /** Looks for a member as the JVM does: in the class and its superclasses, then in the interfaces. */
+    Target resolve(String owner, String member) {
+        if (owner.startsWith("[")) {
+            return member.equals(CLONE) ? new Target.Allowed(owner, ARRAY_CLONE) : new Target.Refused();
+        }
+        for (String type : member.startsWith("<") ? List.of(owner) : ancestors(owner)) {
+            OwnClass declarer = own.get(type);
+            if (declarer != null && declarer.members().containsKey(member)) {
+                return new Target.Own(declarer);
+            }
+            Optional<Member> allowed = listed(type, member);
+            if (allowed.isPresent()) {
+                return new Target.Allowed(type, allowed.get());
+            }
+        }
+        return new Target.Refused();
+    }
+
+    /** The type, its superclasses, then its interfaces; cut off one after {@link #MAX_ANCESTORS}. */
+    List<String> ancestors(String type) {
+        return ancestors.computeIfAbsent(type, this::findAncestors);
+    }
+
+    private List<String> findAncestors(String type) {
+        List<String> found = new ArrayList<>();
+        for (String next = type; next != null && found.size() <= MAX_ANCESTORS; next = parent(next)) {
+            found.add(next); // a cycle runs into the bound
+        }
+        for (int i = 0; i < found.size(); i++) {
+            List<String> direct = own(found.get(i)).map(OwnClass::supertypes).orElse(List.of());
+            for (String next : direct.subList(0, Math.min(direct.size(), MAX_ANCESTORS + 1))) {
+                addOnce(found, next);
+            }
+            addOnce(found, parent(found.get(i)));
+        }
+        return found;
+    }
+
+    private static void addOnce(List<String> found, String type) {
+        if (type != null && found.size() <= MAX_ANCESTORS && !found.contains(type)) {
+            found.add(type);
+        }
+    }
+
+    private String parent(String type) {
+        return own(type)
+                .map(OwnClass::superclass)
+                .or(() -> listed(type).map(Listed::parent))
+                .orElse(null);
+    }
+
+    Optional<OwnClass> own(String type) {
+        return Optional.ofNullable(own.get(type));
+    }
+
+    /** Whether code may name a class. */
+    boolean isKnown(String type) {
+        return own.containsKey(type) || listed(type).isPresent();
+    }
+
+    boolean has(String type, Trait trait) {
+        return listed(type).filter(listed -> listed.traits().contains(trait)).isPresent();
+    }
+
+    boolean isEnum(String type) {
+        return ancestors(type).contains(AllowList.ENUM);
+    }
+
+    /** Whether every object of a type gives the same text on every node. */
+    boolean isText(String type) {
+        if (resolve(type, TO_STRING) instanceof Target.Own written) {
+            // What javac writes for a record is final, and shows whatever the components are.
+            OwnClass declarer = written.declarer();
+            int notWritten = Opcodes.ACC_ABSTRACT | Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE;
+            return !declarer.is(Opcodes.ACC_INTERFACE)
+                    && !declarer.declares(TO_STRING, notWritten | (declarer.isRecord() ? Opcodes.ACC_FINAL : 0));
+        }
+        return has(type, Trait.TEXT) || isEnum(type);
+    }
+
+    private Optional<Listed> listed(String type) {
+        return Optional.ofNullable(AllowList.types().get(type)).or(() -> libraryRecord(type));
+    }
+
+    private Optional<Member> listed(String type, String member) {
+        return listed(type)
+                .map(listed -> listed.members().get(member))
+                .or(() -> libraryRecord(type).map(listed -> listed.members().get(member)));
+    }
+
+    private Optional<Listed> libraryRecord(String type) {
+        return libraryRecords.computeIfAbsent(type, LibraryRecords::find);
+    }
+}

@@ -1,0 +1,40 @@
+package org.tallystick.internal.code.check;
+
+/**
+ * What is known of one slot of the operand stack, or of a local variable.
+ *
+ * @param type the internal name of its class or array; empty for a primitive value, and when it is not known
+ * @param lambda its node for {@link Purity} if the origin is {@link Origin#LAMBDA}, else empty
+ */
+record Operand(String type, Origin origin, String lambda) {
+    static final Operand UNKNOWN = of("");
+
+    /** Where a value comes from on every path. */
+    enum Origin {
+        ANY,
+        THIS,
+        /** An array that this method has made. */
+        NEW_ARRAY,
+        /** See {@link OwnClass#isCompilerArray}. */
+        COMPILER_ARRAY,
+        /** The result of a stream's {@code filter}. */
+        FILTER,
+        LAMBDA
+    }
+
+    static Operand of(String type) {
+        return new Operand(type, Origin.ANY, "");
+    }
+
+    Operand from(Origin source) {
+        return new Operand(type, source, "");
+    }
+
+    Operand asLambda(String node) {
+        return new Operand(type, Origin.LAMBDA, node);
+    }
+
+    boolean hasOriginOf(Operand other) {
+        return origin == other.origin && lambda.equals(other.lambda);
+    }
+}

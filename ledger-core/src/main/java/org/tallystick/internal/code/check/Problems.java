@@ -1,0 +1,64 @@
+package org.tallystick.internal.code.check;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.tallystick.model.SafeText;
+
+/** The problems of one contract's code, in the order of the source. Keeps at most {@link #MAX}. */
+final class Problems {
+    static final int MAX = 100;
+
+    private static final int MAX_NAME = 200;
+
+    private final Set<Problem> found = new TreeSet<>(Comparator.comparing(
+                    (Problem problem) -> problem.place().file())
+            .thenComparingInt(problem -> problem.place().line())
+            .thenComparing(Problem::text));
+    private final Set<Problem> adviceGiven = new HashSet<>();
+    private boolean hasMore;
+
+    /**
+     * A place in the source.
+     *
+     * @param line 0 if it is not known
+     */
+    record Place(String file, int line) {
+        @Override
+        public String toString() {
+            return SafeText.line(file, MAX_NAME) + (line == 0 ? "" : ":" + line);
+        }
+    }
+
+    private record Problem(Place place, String text) {}
+
+    /** Notes a problem, unless its line already has one with this advice. */
+    void add(Place place, String what, String advice) {
+        if (found.size() == MAX) {
+            hasMore = true;
+        } else if (adviceGiven.add(new Problem(place, advice))) {
+            found.add(new Problem(place, SafeText.line(what, MAX_NAME) + ": " + advice));
+        }
+    }
+
+    boolean isEmpty() {
+        return found.isEmpty();
+    }
+
+    List<String> inWords() {
+        List<String> lines = new ArrayList<>();
+        found.forEach(problem -> lines.add(problem.place() + ": " + problem.text()));
+        if (hasMore) {
+            lines.add("and more; only " + MAX + " problems are listed");
+        }
+        return List.copyOf(lines);
+    }
+
+    /** A class as the source names it, from its internal name. */
+    static String simpleName(String type) {
+        return type.substring(type.lastIndexOf('/') + 1).replace('$', '.');
+    }
+}
