@@ -101,7 +101,6 @@
               <parameter>
                 <includes>
                   <include>org.tallystick.testkit.ContractBench</include>
-                  <include>org.tallystick.testkit.ContractRules</include>
                   <include>org.tallystick.testkit.ReleasedSchemas</include>
                 </includes>
               </parameter>

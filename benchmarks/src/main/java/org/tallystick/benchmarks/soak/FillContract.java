@@ -1,24 +1,30 @@
 package org.tallystick.benchmarks.soak;
 
-import java.nio.ByteBuffer;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 
 /** Makes many accounts at once: keys of 32 bytes with values of 40. A call is the first number and how many follow. */
-final class FillContract implements Contract<ByteBuffer> {
+final class FillContract implements Contract<FillContract.Numbers> {
     static final ContractId ID = new ContractId("fill");
     static final int VERSION = 1;
 
     /** The most accounts of a call, by the resource limit. */
     static final int MAX_SIZE = 30_000;
 
+    /** The numbers of the accounts of one call. */
+    record Numbers(int from, int count) {}
+
     /** The call that makes accounts. */
     static Bytes accounts(int from, int count) {
-        return Bytes.wrap(ByteBuffer.allocate(8).putInt(from).putInt(count).array());
+        return new CanonicalWriter(8).i32(from).i32(count).toBytes();
     }
 
     @Override
@@ -32,22 +38,22 @@ final class FillContract implements Contract<ByteBuffer> {
     }
 
     @Override
-    public ByteBuffer decode(Bytes call) throws ContractRevert {
-        if (call.size() != 8) {
+    public Numbers decode(Bytes call) throws ContractRevert {
+        try {
+            CanonicalReader in = CanonicalReader.of(call);
+            Numbers numbers = new Numbers(in.i32("from"), in.i32("count"));
+            in.end("call");
+            return numbers;
+        } catch (MalformedException e) {
             throw new ContractRevert("malformed", "a call has 8 bytes");
         }
-        return call.toBuffer();
     }
 
     @Override
-    public Bytes execute(ByteBuffer call, CallContext context) {
-        int from = call.getInt(0);
-        int count = call.getInt(4);
-        for (int number = from; number < from + count; number++) {
-            byte[] seed = ByteBuffer.allocate(4).putInt(number).array();
-            byte[] key = Sha256.hash(seed).toArray();
-            byte[] value = ByteBuffer.allocate(40).put(key).putLong(number).array();
-            context.put(Bytes.wrap(key), Bytes.wrap(value));
+    public Bytes execute(Numbers call, CallContext context) {
+        for (int number = call.from(); number < call.from() + call.count(); number++) {
+            Hash key = Sha256.hash(new CanonicalWriter(4).i32(number).toBytes());
+            context.put(key.toBytes(), new CanonicalWriter(40).hash(key).i64(number).toBytes());
         }
         return Bytes.EMPTY;
     }

@@ -66,16 +66,13 @@ class ModulePathIT {
             import org.tallystick.projection.SqlProjection;
             import org.tallystick.storage.rocksdb.RocksDbStorage;
             import org.tallystick.testkit.ContractBench;
-            import org.tallystick.testkit.ContractRules;
 
             public class Everything {
                 public static void main(String[] words) throws Exception {
                     Quickstart.main(words);
                     new GuestbookTest().anEntryCanBeRead();
                     new GuestbookTest().anAccountWritesOnce();
-                    new GuestbookTest().itIsTheSameOnEveryNode();
 
-                    ContractRules.check(new Entitlement());
                     new ContractBench(new Entitlement());
                     ContractBench token = new ContractBench(new TokenContract());
                     token.call(token.account("alice"), new TokenContract.Issue("EUR", token.account("bob"), Amount.of(1)));

@@ -12,7 +12,6 @@ import org.tallystick.examples.quickstart.Guestbook.Write;
 import org.tallystick.examples.quickstart.Guestbook.Written;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.ContractRules;
 
 class GuestbookTest {
     private final ContractBench bench = new ContractBench(new Guestbook());
@@ -31,10 +30,5 @@ class GuestbookTest {
         assertThatExceptionOfType(ContractRevert.class)
                 .isThrownBy(() -> bench.call(alice, new Write("Again")))
                 .satisfies(revert -> assertThat(revert.reason()).contains(new AlreadyWritten(1)));
-    }
-
-    @Test
-    void itIsTheSameOnEveryNode() {
-        ContractRules.check(new Guestbook());
     }
 }

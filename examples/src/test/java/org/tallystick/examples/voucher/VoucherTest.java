@@ -29,7 +29,6 @@ import org.tallystick.examples.voucher.Voucher.ShopNotAdmitted;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.ContractRules;
 
 class VoucherTest {
     private static final Amount TEN_EURO = Amount.of(1_000);
@@ -87,10 +86,5 @@ class VoucherTest {
                 () -> bench.call(family, new Pay(new Payment(pool, pool, TEN_EURO))));
         bench.advance(Duration.ofDays(301));
         assertReverts(new Ended(end), () -> bench.call(family, new Pay(tenEuro)));
-    }
-
-    @Test
-    void itIsTheSameOnEveryNode() {
-        ContractRules.check(new Voucher());
     }
 }

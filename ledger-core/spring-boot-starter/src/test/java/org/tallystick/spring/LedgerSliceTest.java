@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
 
-@LedgerTest({Bell.class, Bell.Ear.class, Bell.Visitor.class})
+@LedgerTest({Bell.class, BellEar.class, BellVisitor.class})
 @DirtiesContext
 class LedgerSliceTest {
     @Test
     @Timeout(60)
-    void hasANodeInMemoryWithItsListeners(@Autowired Bell.Visitor visitor) throws Exception {
+    void hasANodeInMemoryWithItsListeners(@Autowired BellVisitor visitor) throws Exception {
         assertThat(visitor.call()).isEqualTo(7L);
         assertThat(Path.of("ledger")).doesNotExist();
     }

@@ -215,8 +215,8 @@ class StarterTest {
                 .withPropertyValues("tallystick.gateway.listen=127.0.0.1:0")
                 .withUserConfiguration(
                         loader.loadClass(Bell.class.getName()),
-                        loader.loadClass(Bell.Ear.class.getName()),
-                        loader.loadClass(Bell.Visitor.class.getName()))
+                        loader.loadClass(BellEar.class.getName()),
+                        loader.loadClass(BellVisitor.class.getName()))
                 .run(context ->
                         assertThat(context.getBean(Callable.class).call()).isEqualTo(7L));
         return new WeakReference<>(loader);

@@ -35,7 +35,6 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.ContractRules;
 
 class AccessContractTest {
     private static final AccountId GOVERNORS = GovernanceContract.ACCOUNT;
@@ -145,7 +144,6 @@ class AccessContractTest {
         assertThat(bench.query(new HoldersOf("payer", Optional.of(payer)))).isEmpty();
         assertThatIllegalArgumentException().isThrownBy(() -> new Holder("payer", clerk, "delft//sport"));
         assertThatIllegalArgumentException().isThrownBy(() -> new Holder("", clerk, "delft"));
-        ContractRules.check(new AccessContract());
     }
 
     private void stop(AccountId by, String organisation, String call, Duration lasts) throws ContractRevert {

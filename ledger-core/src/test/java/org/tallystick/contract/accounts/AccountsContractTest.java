@@ -27,7 +27,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.ContractRules;
 import org.tallystick.testkit.MockSigner;
 
 class AccountsContractTest {
@@ -107,6 +106,5 @@ class AccountsContractTest {
         bench.call(owner, new PublishEncryptionKey(Bytes.utf8("a key")));
         assertThat(bench.query(new EncryptionKeyOf(owner))).contains(Bytes.utf8("a key"));
         assertThat(bench.query(new EncryptionKeyOf(anyone))).isEmpty();
-        ContractRules.check(new AccountsContract());
     }
 }

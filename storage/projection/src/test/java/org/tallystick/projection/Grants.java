@@ -3,7 +3,6 @@ package org.tallystick.projection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
@@ -93,10 +92,12 @@ public class Grants extends RecordContract {
         call(Prove.class, (prove, context) -> prove.bill().commitment());
         query(Find.class, (find, state) -> given.get(state, find.order()));
         query(WhoAsks.class, (who, state) -> state.reader());
-        query(
-                Endless.class,
-                (endless, state) -> LongStream.range(0, Long.MAX_VALUE)
-                        .filter(order -> given.get(state, order).isPresent())
-                        .count());
+        query(Endless.class, (endless, state) -> {
+            long found = 0;
+            for (long order = 0; order < Long.MAX_VALUE; order++) {
+                found += given.get(state, order).isPresent() ? 1 : 0;
+            }
+            return found;
+        });
     }
 }

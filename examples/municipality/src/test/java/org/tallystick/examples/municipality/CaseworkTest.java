@@ -1,5 +1,6 @@
 package org.tallystick.examples.municipality;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,13 +12,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contracts.entitlement.Entitlement;
-import org.tallystick.testkit.ContractRules;
 
 class CaseworkTest {
     @Test
     void theContractsAreTheSameOnEveryNode() {
         for (RecordContract contract : List.of(new Casework(), new Entitlement())) {
-            ContractRules.check(contract);
+            assertThatNoException().isThrownBy(contract::ref); // packages and checks the code
         }
     }
 

@@ -75,7 +75,6 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.ContractRules;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
@@ -388,11 +387,6 @@ class EntitlementTest {
         }
         assertThat(bench.query(new PlanOf(SCHEME)).orElseThrow().budget().left())
                 .isEqualTo(Amount.of(left));
-    }
-
-    @Test
-    void itIsTheSameOnEveryNode() {
-        ContractRules.check(new Entitlement());
     }
 
     @Test

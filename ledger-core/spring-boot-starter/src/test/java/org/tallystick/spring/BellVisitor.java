@@ -1,0 +1,13 @@
+package org.tallystick.spring;
+
+import java.util.concurrent.Callable;
+import org.tallystick.api.AccountClient;
+
+/** Rings the {@link Bell} once, and waits until that is heard. */
+public record BellVisitor(AccountClient account, BellEar ear) implements Callable<Object> {
+    @Override
+    public Object call() throws InterruptedException {
+        account.call(new Bell.Ring(7)).join().resultOrThrow();
+        return ear.heard.take().event().number();
+    }
+}
