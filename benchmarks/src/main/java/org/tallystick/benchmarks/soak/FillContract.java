@@ -53,7 +53,8 @@ final class FillContract implements Contract<FillContract.Numbers> {
     public Bytes execute(Numbers call, CallContext context) {
         for (int number = call.from(); number < call.from() + call.count(); number++) {
             Hash key = Sha256.hash(new CanonicalWriter(4).i32(number).toBytes());
-            context.put(key.toBytes(), new CanonicalWriter(40).hash(key).i64(number).toBytes());
+            context.put(
+                    key.toBytes(), new CanonicalWriter(40).hash(key).i64(number).toBytes());
         }
         return Bytes.EMPTY;
     }

@@ -23,8 +23,7 @@ class PublicApiTest {
             Path.of(System.getProperty("basedir", "")).toAbsolutePath().getParent();
     private static final Path TEST_KIT = ROOT.resolve("ledger-core/testkit");
     private static final Path PROMISE = ROOT.resolve("ledger-core/docs/reference/compatibility.md");
-    private static final List<String> PROMISED_OF_TEST_KIT =
-            List.of("ContractBench", "ReleasedSchemas");
+    private static final List<String> PROMISED_OF_TEST_KIT = List.of("ContractBench", "ReleasedSchemas");
 
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Pattern PUBLIC_TOP_LEVEL_TYPE = Pattern.compile("(?m)^public ");

@@ -147,7 +147,8 @@ final class AllowList {
             String constant = word.toUpperCase(Locale.ROOT);
             if (word.equals("pure")) {
                 pure = true;
-            } else if (Arrays.stream(Charge.values()).anyMatch(known -> known.name().equals(constant))) {
+            } else if (Arrays.stream(Charge.values())
+                    .anyMatch(known -> known.name().equals(constant))) {
                 charge = Charge.valueOf(constant);
             } else {
                 condition = Condition.valueOf(constant);

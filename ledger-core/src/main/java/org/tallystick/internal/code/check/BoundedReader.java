@@ -65,9 +65,8 @@ final class BoundedReader extends ClassReader {
             return null;
         }
         spend(text.length() / 8);
-        boolean namesAnnotations =
-                (text.startsWith("Runtime") && text.endsWith("Annotations") && !text.contains("/"))
-                        || text.equals("AnnotationDefault");
+        boolean namesAnnotations = (text.startsWith("Runtime") && text.endsWith("Annotations") && !text.contains("/"))
+                || text.equals("AnnotationDefault");
         return namesAnnotations ? text + "$skipped" : text;
     }
 

@@ -131,7 +131,8 @@ final class CallRules {
             site.refuseByteCode("a handle of a field");
             return lambda;
         }
-        // The JVM casts every operand to the type that is stated here. To the rules, any primitive is as good as a Long.
+        // The JVM casts every operand to the type that is stated here. To the rules, any primitive is as good as a
+        // Long.
         List<Operand> operands = Stream.of(Type.getType(descriptor), actual)
                 .flatMap(method -> Arrays.stream(method.getArgumentTypes()))
                 .map(type -> Operand.of(type.getSort() < Type.ARRAY ? "java/lang/Long" : type.getInternalName()))

@@ -137,7 +137,8 @@ final class ClassCheck extends ClassVisitor {
         }
         if (type.is(Opcodes.ACC_INTERFACE)
                 && INHERITED.contains(method)
-                && site.members().resolve(Type.getInternalName(RecordContract.class), method) instanceof Target.Refused) {
+                && site.members().resolve(Type.getInternalName(RecordContract.class), method)
+                        instanceof Target.Refused) {
             site.refuse(
                     "the method " + name + " of " + Problems.simpleName(type.name()),
                     "give it another name; it could stand for an inherited method that contracts may not call");
@@ -146,7 +147,9 @@ final class ClassCheck extends ClassVisitor {
 
     private void checkField(int access, String name, String descriptor) {
         site.requireKnown(Type.getType(descriptor));
-        boolean outlivesCall = isContract || (access & Opcodes.ACC_STATIC) != 0 || site.members().isEnum(type.name());
+        boolean outlivesCall = isContract
+                || (access & Opcodes.ACC_STATIC) != 0
+                || site.members().isEnum(type.name());
         if (!outlivesCall || OwnClass.isCompilerArray(access, descriptor)) {
             return;
         }

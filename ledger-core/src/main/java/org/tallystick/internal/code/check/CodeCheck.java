@@ -17,7 +17,8 @@ import org.tallystick.model.ContractCode;
  * work is in proportion to their size. It relies on the JVM to verify the classes when they are loaded. For any thread.
  */
 public final class CodeCheck {
-    static final String COMPILE_WITH_JAVAC = "compile the source with javac --release 17, and let no tool change the classes";
+    static final String COMPILE_WITH_JAVAC =
+            "compile the source with javac --release 17, and let no tool change the classes";
 
     private static final int MAGIC = 0xCAFEBABE;
     private static final int HEADER_BYTES = 8;
@@ -50,7 +51,8 @@ public final class CodeCheck {
     public static List<String> problems(ContractCode code) {
         Problems problems = new Problems();
         List<OwnClass> classes = new ArrayList<>();
-        code.classes().forEach((name, file) -> declarations(name, file, problems).ifPresent(classes::add));
+        code.classes()
+                .forEach((name, file) -> declarations(name, file, problems).ifPresent(classes::add));
         if (problems.isEmpty()) { // else every use of a class that could not be read would be reported too
             checkClasses(code, classes, problems);
         }
@@ -118,6 +120,7 @@ public final class CodeCheck {
 
     /** The exception is left out, since its text may differ between JDKs. */
     private static void refuseAsMalformed(String name, Problems problems) {
-        problems.add(new Place(name, 0), "a class file that is malformed, or too intricate to check", COMPILE_WITH_JAVAC);
+        problems.add(
+                new Place(name, 0), "a class file that is malformed, or too intricate to check", COMPILE_WITH_JAVAC);
     }
 }

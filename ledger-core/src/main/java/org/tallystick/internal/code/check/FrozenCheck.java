@@ -198,7 +198,8 @@ public final class FrozenCheck {
     private void refuse(Held held) {
         Class<?> type = held.value().getClass();
         if (type.isHidden()) {
-            problems.add(held.holder() + " holds a function of the JDK, which hides what it has captured: write a lambda");
+            problems.add(
+                    held.holder() + " holds a function of the JDK, which hides what it has captured: write a lambda");
         } else {
             String name = type.isArray() ? "an array" : "an object of " + type.getName();
             problems.add(held.holder() + " holds " + name + ", which can change between calls: " + Advice.CONSTANTS);

@@ -145,7 +145,8 @@ final class MethodCheck extends MethodVisitor {
     public void visitJumpInsn(int opcode, Label target) {
         boolean comparesIdentity = opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE;
         if (comparesIdentity && !hasCertainIdentity(stack.peek(0)) && !hasCertainIdentity(stack.peek(1))) {
-            site.refuse("== on objects", "use equals; whether equal values are one object depends on the host's caches");
+            site.refuse(
+                    "== on objects", "use equals; whether equal values are one object depends on the host's caches");
         }
         super.visitJumpInsn(opcode, target);
     }
@@ -231,7 +232,8 @@ final class MethodCheck extends MethodVisitor {
                 calls.checkConcatenation(descriptor, arguments);
             case "java/lang/runtime/ObjectMethods.bootstrap" -> calls.checkRecordMethod(method, name, arguments);
             case "java/lang/invoke/LambdaMetafactory.altMetafactory" ->
-                site.refuse("a lambda that is serializable or has several interfaces", "use a plain lambda, or a class");
+                site.refuse(
+                        "a lambda that is serializable or has several interfaces", "use a plain lambda, or a class");
             default ->
                 site.refuseByteCode("the bootstrap method " + Problems.simpleName(bootstrap.getOwner()) + "."
                         + bootstrap.getName());

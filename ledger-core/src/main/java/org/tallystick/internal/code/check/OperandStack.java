@@ -253,7 +253,10 @@ final class OperandStack extends MethodVisitor {
     public void visitIntInsn(int opcode, int operand) {
         replace(opcode == Opcodes.NEWARRAY ? 1 : 0, 1);
         if (opcode == Opcodes.NEWARRAY) {
-            set(0, Operand.of("[" + "ZCFDBSIJ".charAt(operand - Opcodes.T_BOOLEAN)).from(Origin.NEW_ARRAY));
+            set(
+                    0,
+                    Operand.of("[" + "ZCFDBSIJ".charAt(operand - Opcodes.T_BOOLEAN))
+                            .from(Origin.NEW_ARRAY));
         }
     }
 

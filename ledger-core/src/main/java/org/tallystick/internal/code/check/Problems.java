@@ -14,10 +14,10 @@ final class Problems {
 
     private static final int MAX_NAME = 200;
 
-    private final Set<Problem> found = new TreeSet<>(Comparator.comparing(
-                    (Problem problem) -> problem.place().file())
-            .thenComparingInt(problem -> problem.place().line())
-            .thenComparing(Problem::text));
+    private final Set<Problem> found = new TreeSet<>(
+            Comparator.comparing((Problem problem) -> problem.place().file())
+                    .thenComparingInt(problem -> problem.place().line())
+                    .thenComparing(Problem::text));
     private final Set<Problem> adviceGiven = new HashSet<>();
     private boolean hasMore;
 

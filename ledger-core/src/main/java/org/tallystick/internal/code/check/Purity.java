@@ -18,8 +18,9 @@ import org.tallystick.internal.code.check.Problems.Place;
  * <p>The nodes of the call graph are methods, lambdas, and {@link #any} method with a certain name and descriptor.
  */
 final class Purity {
-    private static final String ADVICE = "do this beforehand, and compare plain values; a comparator, compareTo, equals or "
-            + "toString reaches this line, and how often Java calls those depends on its version";
+    private static final String ADVICE =
+            "do this beforehand, and compare plain values; a comparator, compareTo, equals or "
+                    + "toString reaches this line, and how often Java calls those depends on its version";
 
     private final Map<String, List<String>> callees = new HashMap<>();
     private final Map<String, Effect> firstEffects = new HashMap<>();

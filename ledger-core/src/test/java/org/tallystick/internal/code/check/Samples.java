@@ -49,7 +49,8 @@ final class Samples {
     }
 
     static ContractCode code(String mainClass, Map<String, Bytes> classes) {
-        return new ContractCode(new ContractId("sample"), 1, Bytes.EMPTY, mainClass, Bytes.EMPTY, new TreeMap<>(classes));
+        return new ContractCode(
+                new ContractId("sample"), 1, Bytes.EMPTY, mainClass, Bytes.EMPTY, new TreeMap<>(classes));
     }
 
     /** A new class loader for the samples, which neither checks nor instruments them. */
@@ -70,9 +71,13 @@ final class Samples {
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         SortedMap<String, Bytes> classes = new TreeMap<>();
         StringWriter messages = new StringWriter();
-        URI library = URI.create(
-                ContractCode.class.getProtectionDomain().getCodeSource().getLocation().toString());
-        List<String> options = List.of("--release", "17", "-proc:none", "-cp", Path.of(library).toString());
+        URI library = URI.create(ContractCode.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString());
+        List<String> options =
+                List.of("--release", "17", "-proc:none", "-cp", Path.of(library).toString());
         List<JavaFileObject> sources = NAMES.stream().map(Samples::sourceFile).toList();
         try (JavaFileManager files = writingTo(classes, javac.getStandardFileManager(null, null, null))) {
             boolean compiled =
