@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
@@ -24,6 +25,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.registry.Versions;
@@ -180,6 +182,49 @@ public final class ContractBench {
         }
     }
 
+    /**
+     * Executes several calls as one transaction, all or none. Throws as {@link #call(AccountId, Call)} does;
+     * {@link ContractRevert#call()} has the place of the call that reverted.
+     */
+    public BatchContract.Answers callAll(AccountId sender, Call<?>... calls) throws ContractRevert {
+        Function<Class<?>, ContractCodec> codecs = type -> contractOf(type).codec();
+        call(sender, BatchContract.Batch.of(List.of(calls), codecs));
+        try {
+            return new BatchContract.Answers(
+                    List.of(calls), codecs, ((Outcome.Succeeded) receipt().outcome()).result());
+        } catch (MalformedException e) {
+            throw new AssertionError("a contract cannot read its own answer", e);
+        }
+    }
+
+    /** As {@link #runDue(AccountId)}, signed by an account without rights. */
+    public int runDue() throws ContractRevert {
+        return runDue(account("keeper"));
+    }
+
+    /**
+     * Does one round of a node's keeper: makes the calls that the contracts' queries {@code Due} list now, each in a block.
+     *
+     * @param signer must be able to write; the sender of the calls is {@link BatchContract#KEEPER}
+     * @return how many it has made
+     * @throws ContractRevert when one reverts
+     * @throws IllegalStateException when no contract has such a query
+     */
+    public int runDue(AccountId signer) throws ContractRevert {
+        int made = 0;
+        for (BatchContract.RunDue due : DueCalls.of(registry(), state::get, now())) {
+            try {
+                call(signer, due);
+                made++;
+            } catch (ContractRevert e) {
+                if (!(e.reason().orElse(null) instanceof BatchContract.NotDue)) { // an earlier call may have settled it
+                    throw e;
+                }
+            }
+        }
+        return made;
+    }
+
     /** Executes a call of the first contract in its own encoding; see {@link #call(AccountId, Call)}. */
     public Bytes call(AccountId sender, Bytes call) throws ContractRevert {
         return call(sender, contracts.get(0), call);
@@ -221,12 +266,10 @@ public final class ContractBench {
 
     /** Empty for a contract that is not made of records. */
     private Optional<ContractCodec> codecOf(ContractId id) {
-        for (Contract<?> contract : contracts) {
-            if (contract.id().equals(id) && contract instanceof RecordContract records) {
-                return Optional.of(records.codec());
-            }
-        }
-        return Optional.empty();
+        return registry()
+                .find(id)
+                .filter(RecordContract.class::isInstance)
+                .map(contract -> ((RecordContract) contract).codec());
     }
 
     /** The receipt of the last call that was executed. */
@@ -269,7 +312,8 @@ public final class ContractBench {
                 .build();
         Outcome outcome = execute(TransactionCodec.sign(body, List.of(signer))).outcome();
         if (outcome instanceof Outcome.Reverted reverted) {
-            throw revert(reverted);
+            ContractRevert revert = revert(reverted);
+            throw reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
         } else if (outcome instanceof Outcome.Failed failed) {
             throw new IllegalStateException("the call fails on the ledger: " + failed.cause(), lastThrown);
         }

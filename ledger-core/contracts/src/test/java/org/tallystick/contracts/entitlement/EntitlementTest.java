@@ -421,6 +421,8 @@ class EntitlementTest {
         bench.advance(Duration.ofDays(1));
         assertThat(bench.query(new Due(bench.now()))).containsExactly(new Confirm(reserved));
         assertNeedsRole(Entitlement.ISSUER, () -> bench.call(phone, new Cancel(reserved)));
+        assertThat(bench.runDue()).isOne();
+        assertThat(bench.query(new Due(bench.now()))).isEmpty();
 
         bench.advance(Duration.ofDays(285));
         pay(phone, purchase(ANYTHING, 900, false));

@@ -1,0 +1,50 @@
+package org.tallystick.testkit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.batch.BatchContract.RunDue;
+import org.tallystick.internal.contract.DueQuery;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.ContractStateReader;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.model.Bytes;
+import org.tallystick.schema.SchemaDecoder;
+
+/** Finds what a node's keeper would send to the contracts of a {@link ContractBench}. */
+final class DueCalls {
+    private DueCalls() {}
+
+    /** In the order of the contracts' ids. Throws {@link IllegalStateException} when none has a query for it. */
+    static List<RunDue> of(ContractSet contracts, Function<HashedKey, Bytes> state, Instant now) throws ContractRevert {
+        List<RunDue> due = new ArrayList<>();
+        boolean anyHasQuery = false;
+        for (Contract<?> contract : new TreeMap<>(contracts.byId()).values()) {
+            Optional<DueQuery> query = contract.asRecords()
+                    .flatMap(records ->
+                            DueQuery.of(new SchemaDecoder(records.codec().schema())));
+            if (query.isPresent()) {
+                anyHasQuery = true;
+                ContractStateReader reader = new ContractStateReader(contracts, contract.id(), state);
+                Bytes answer = contract.query(query.get().request(now), reader);
+                try {
+                    query.get()
+                            .calls(answer)
+                            .forEach(call -> due.add(new RunDue(contract.id().name(), call)));
+                } catch (MalformedException e) {
+                    throw new IllegalStateException("no keeper can serve " + contract.id() + ": " + e.getMessage(), e);
+                }
+            }
+        }
+        if (!anyHasQuery) {
+            throw new IllegalStateException("no contract has a query for keepers; declare " + DueQuery.EXAMPLE);
+        }
+        return due;
+    }
+}
