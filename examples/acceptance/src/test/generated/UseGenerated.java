@@ -12,6 +12,7 @@ import org.openapitools.client.model.ApiKindChoice;
 import org.openapitools.client.model.ApiPayRecord;
 import org.openapitools.client.model.ApiResponseRecord;
 import org.openapitools.client.model.ApiSquareOption;
+import org.openapitools.client.model.ApiTermsRecord;
 
 /** Uses only what the generator made of the OpenAPI document. GeneratedClientsIT compiles and runs it. */
 public final class UseGenerated {
@@ -39,6 +40,10 @@ public final class UseGenerated {
         ApiResponseRecord response =
                 new ApiResponseRecord().type(ApiKindChoice.fromValue("a")).kinds(List.of(ApiKindChoice.values()));
         expectSame(response, api.queryApiResponse(response).getValue());
+
+        ApiTermsRecord terms =
+                new ApiTermsRecord().day("2026-01-31").month("2026-02").term("-PT0.5S").rate("1.000000000000000001");
+        expectSame(terms, api.queryApiTerms(terms).getValue());
 
         var members = json.createObjectNode().put("open", true);
         for (String name : NUMBERS.split(" ")) {

@@ -1,5 +1,8 @@
 package org.tallystick.acceptance;
 
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.Call;
@@ -8,6 +11,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
@@ -150,6 +154,9 @@ public final class AwkwardNames {
 
         public record Indent(Url toIndentedString) implements Query<Integer> {}
 
+        /** Generators turn some formats into types of their own, which lose digits or move the day. */
+        public record Terms(LocalDate day, YearMonth month, Duration term, Decimal rate) implements Query<Terms> {}
+
         public record Added(@MaxBytes(20) String type) implements Event {}
 
         Api() {
@@ -169,6 +176,7 @@ public final class AwkwardNames {
             query(Url.class, (query, state) -> query);
             query(Link.class, (query, state) -> 0);
             query(Capitals.URL.class, (query, state) -> 0);
+            query(Terms.class, (query, state) -> query);
             query(Pay.class, (query, state) -> query);
             query(Scope.class, (query, state) -> Optional.empty());
             query(Language.class, (query, state) -> 0);

@@ -19,6 +19,8 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.AmountTooLarge;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.PersonalCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.state.Invoices.Region;
@@ -104,6 +106,17 @@ class DatesAndRatesTest {
         VerificationResult result =
                 client.verify(ledger.prove(request).get().resultOrThrow().toBytes());
         return ((VerificationResult.Verified) result).answer(invoices, query);
+    }
+
+    @Personal("application")
+    record Applicant(LocalDate born, YearMonth since, Duration worked, Decimal share) {}
+
+    @Test
+    void aPersonalRecordHasTheseFieldsToo() throws Exception {
+        Applicant applicant =
+                new Applicant(LocalDate.of(1980, 2, 29), YearMonth.of(2020, 1), Duration.ofHours(36), Decimal.of(8, 1));
+        PersonalCodec codec = PersonalCodec.of(Applicant.class);
+        assertThat(codec.value(codec.parts(applicant))).isEqualTo(applicant);
     }
 
     private static final class Holder extends RecordContract {
