@@ -13,6 +13,8 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import org.example.invoices.Invoices;
+import org.example.invoices.Invoices.Region;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
@@ -23,7 +25,8 @@ import org.tallystick.contract.Personal;
 import org.tallystick.contract.PersonalCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.state.Invoices.Region;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.check.CodeCheck;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
@@ -43,7 +46,7 @@ class DatesAndRatesTest {
     private static final ZoneId AMSTERDAM = ZoneId.of("Europe/Amsterdam");
     private static final Instant LATE_ON_NEW_YEARS_EVE = Instant.parse("2025-12-31T23:30:00Z");
 
-    private final Invoices invoices = new Invoices();
+    private final Invoices invoices = new Invoices.First();
 
     @Test
     void todayIsTheDateInTheLedgersZone() throws ContractRevert {
@@ -59,6 +62,11 @@ class DatesAndRatesTest {
                         LocalDate.of(2026, 1, 1),
                         YearMonth.of(2026, 1),
                         Instant.parse("2026-04-30T22:00:00Z")));
+    }
+
+    @Test
+    void theCheckOfCodeAllowsDatesRatesAndIndexes() {
+        assertThat(CodeCheck.problems(CodePackager.of(new Invoices.Second()))).isEmpty();
     }
 
     @Test

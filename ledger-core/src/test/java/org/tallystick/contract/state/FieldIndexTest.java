@@ -11,17 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.example.invoices.Invoices;
+import org.example.invoices.Invoices.Cursor;
+import org.example.invoices.Invoices.Invoice;
+import org.example.invoices.Invoices.InvoiceId;
+import org.example.invoices.Invoices.Open;
+import org.example.invoices.Invoices.Paid;
+import org.example.invoices.Invoices.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.state.Invoices.Cursor;
-import org.tallystick.contract.state.Invoices.Invoice;
-import org.tallystick.contract.state.Invoices.InvoiceId;
-import org.tallystick.contract.state.Invoices.Open;
-import org.tallystick.contract.state.Invoices.Paid;
-import org.tallystick.contract.state.Invoices.Region;
 import org.tallystick.internal.schema.SchemaDifference;
 import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.model.AccountId;
@@ -34,7 +35,7 @@ class FieldIndexTest {
     private static final List<String> DEBTORS = List.of("", "a", "ab", "b");
     private static final LocalDate FIRST_DAY = LocalDate.of(1969, 12, 25);
 
-    private final ContractBench bench = new ContractBench(new Invoices());
+    private final ContractBench bench = new ContractBench(new Invoices.First());
     private final AccountId clerk = bench.account("clerk");
     private final Map<InvoiceId, Invoice> model =
             new TreeMap<>(Comparator.comparing(InvoiceId::region).thenComparingLong(InvoiceId::number));

@@ -1,4 +1,4 @@
-package org.tallystick.contract.state;
+package org.example.invoices;
 
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import org.tallystick.model.Decimal;
 import org.tallystick.model.MaxBytes;
 
 /** A contract with dates, rates and indexes. Its second version adds an index. */
-public class Invoices extends RecordContract {
+public abstract class Invoices extends RecordContract {
     public enum Region {
         NORTH,
         SOUTH
@@ -51,10 +51,6 @@ public class Invoices extends RecordContract {
     final StateMap<InvoiceId, Invoice> invoices = table("invoices", InvoiceId.class, Invoice.class);
     private final StateMap.Index<InvoiceId, Invoice> byDue = index(invoices, "key.region", "value.due");
 
-    public Invoices() {
-        this(1);
-    }
-
     Invoices(int version) {
         super("invoices", version);
         act(Put.class, (put, context) -> invoices.put(context, put.id(), put.invoice()));
@@ -87,6 +83,13 @@ public class Invoices extends RecordContract {
 
     static List<InvoiceId> ids(List<StateMap.Entry<InvoiceId, Invoice>> entries) {
         return entries.stream().map(StateMap.Entry::key).toList();
+    }
+
+    /** Lists by the day on which an invoice is due. */
+    public static final class First extends Invoices {
+        public First() {
+            super(1);
+        }
     }
 
     /** Also lists by debtor. */
