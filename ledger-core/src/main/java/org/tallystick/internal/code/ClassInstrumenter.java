@@ -1,0 +1,180 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassTooLargeException;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.tallystick.internal.code.check.Charge;
+import org.tallystick.internal.code.check.Members;
+import org.tallystick.model.Bytes;
+
+/** Puts all methods of a class under the {@link Brake}. The result depends on the code alone, not on the JDK. */
+final class ClassInstrumenter extends ClassVisitor {
+    /** The most variables and operands of a method. Each frame is written out in full, so this bounds that work. */
+    private static final int MAX_SLOTS = 1_000;
+
+    private final Members members;
+    private final Map<String, StepCounter> methods = new HashMap<>();
+    private final List<Bridge> bridges = new ArrayList<>();
+    private final String self;
+    private final boolean isInterface;
+    private int instanceFields;
+
+    /** A method that stands for a method reference, as the body of a lambda would. */
+    private record Bridge(String name, String descriptor, Handle target, int line) {}
+
+    private ClassInstrumenter(ClassReader reader, ClassWriter out, Members members) {
+        super(Opcodes.ASM9, out);
+        this.members = members;
+        this.self = reader.getClassName();
+        this.isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
+    }
+
+    /** The instrumented class file, or throws {@link InvalidCodeException}. */
+    static byte[] instrument(String name, Bytes classFile, Members members) {
+        try {
+            ClassReader reader = new ClassReader(classFile.toArray());
+            ClassWriter out = new ClassWriter(0);
+            ClassInstrumenter instrumenter = new ClassInstrumenter(reader, out, members);
+            reader.accept(instrumenter.new Survey(), ClassReader.SKIP_DEBUG);
+            reader.accept(instrumenter, ClassReader.EXPAND_FRAMES);
+            return out.toByteArray();
+        } catch (MethodTooLargeException e) {
+            throw new InvalidCodeException(
+                    name,
+                    "the method " + name + "." + e.getMethodName()
+                            + " is too large once its steps are counted; split it into smaller ones");
+        } catch (ClassTooLargeException e) {
+            throw new InvalidCodeException(
+                    name, "the class " + name + " is too large once its steps are counted; split it into smaller ones");
+        } catch (RuntimeException | StackOverflowError e) { // ASM does not check what it reads
+            throw new InvalidCodeException(name, "the class file of " + name + " cannot be used: " + e.getMessage());
+        }
+    }
+
+    /** The first pass, which learns the size of each method. */
+    private final class Survey extends ClassVisitor {
+        Survey() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
+            instanceFields += (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;
+            return null;
+        }
+
+        @Override
+        public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
+            StepCounter counter = new StepCounter(null);
+            if (methods.put(name + type, counter) != null) {
+                throw new IllegalArgumentException("it has the method " + name + " twice");
+            }
+            return counter;
+        }
+    }
+
+    @Override
+    public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
+        StepCounter whole = methods.get(name + descriptor);
+        if (whole.exceedsItsLocals()) {
+            throw new IllegalArgumentException(name + " uses more variables than it declares");
+        } else if (whole.maxLocals() + whole.maxStack() > MAX_SLOTS) {
+            throw new IllegalArgumentException(name + " has more than " + MAX_SLOTS + " variables and operands");
+        }
+        MethodVisitor out = super.visitMethod(access, name, descriptor, signature, thrown);
+        return whole.isTrivial() && !name.equals("toString")
+                ? out
+                : new MethodInstrumenter(this, out, whole, name, descriptor);
+    }
+
+    int instanceFields() {
+        return instanceFields;
+    }
+
+    Charge charge(String owner, String name, String descriptor) {
+        return members.charge(owner, name, descriptor);
+    }
+
+    /**
+     * What a lambda or method reference is to call. A method of the JDK or the core is called through a bridge in this
+     * class, so that it is counted when a stream calls it.
+     *
+     * @param factory the descriptor of the instruction that makes the lambda from what it captures
+     */
+    Handle counted(Handle target, String factory, int line) {
+        boolean isOwn = !target.getOwner().startsWith("[") && !ClassNames.isProvided(ClassNames.binary(target.getOwner()));
+        if (isOwn && charge(target.getOwner(), target.getName(), target.getDesc()) == Charge.NONE) {
+            return target;
+        }
+        Type owner = Type.getObjectType(target.getOwner());
+        boolean isConstructor = target.getTag() == Opcodes.H_NEWINVOKESPECIAL;
+        List<Type> parameters = new ArrayList<>(Arrays.asList(Type.getArgumentTypes(target.getDesc())));
+        if (!isConstructor && target.getTag() != Opcodes.H_INVOKESTATIC) {
+            parameters.add(0, owner);
+        }
+        Type[] captured = Type.getArgumentTypes(factory);
+        for (int i = 0; i < captured.length; i++) {
+            parameters.set(i, captured[i]); // the JVM wants exactly these types of a static method
+        }
+        Type result = isConstructor ? owner : Type.getReturnType(target.getDesc());
+        Bridge bridge = new Bridge(
+                "lambda$counted$" + bridges.size(),
+                Type.getMethodDescriptor(result, parameters.toArray(Type[]::new)),
+                target,
+                line);
+        bridges.add(bridge);
+        return new Handle(Opcodes.H_INVOKESTATIC, self, bridge.name(), bridge.descriptor(), isInterface);
+    }
+
+    @Override
+    public void visitEnd() {
+        for (Bridge bridge : bridges) {
+            StepCounter whole = new StepCounter(null);
+            write(bridge, whole);
+            int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
+            MethodVisitor out = super.visitMethod(access, bridge.name(), bridge.descriptor(), null, null);
+            write(bridge, new MethodInstrumenter(this, out, whole, bridge.name(), bridge.descriptor()));
+        }
+        super.visitEnd();
+    }
+
+    private static void write(Bridge bridge, MethodVisitor out) {
+        Handle target = bridge.target();
+        out.visitCode();
+        Label start = new Label();
+        out.visitLabel(start);
+        out.visitLineNumber(bridge.line(), start);
+        if (target.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
+            out.visitTypeInsn(Opcodes.NEW, target.getOwner());
+            out.visitInsn(Opcodes.DUP);
+        }
+        int slots = 0;
+        for (Type parameter : Type.getArgumentTypes(bridge.descriptor())) {
+            out.visitVarInsn(parameter.getOpcode(Opcodes.ILOAD), slots);
+            slots += parameter.getSize();
+        }
+        int opcode = switch (target.getTag()) {
+            case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
+            case Opcodes.H_INVOKEVIRTUAL -> Opcodes.INVOKEVIRTUAL;
+            case Opcodes.H_INVOKEINTERFACE -> Opcodes.INVOKEINTERFACE;
+            default -> Opcodes.INVOKESPECIAL;
+        };
+        out.visitMethodInsn(opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
+        out.visitInsn(Type.getReturnType(bridge.descriptor()).getOpcode(Opcodes.IRETURN));
+        out.visitMaxs(slots + 2, slots);
+        out.visitEnd();
+    }
+}

@@ -1,0 +1,246 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Puts one method under the {@link Brake}. It needs expanded frames.
+ *
+ * <p>The method pays for all its instructions when it begins, at each jump back for those that it jumps over, and at each
+ * handler for all again. No path can take more steps than that, and straight code runs without counting.
+ *
+ * <p>Handlers are entered through a few instructions at the end of the method, which no handler covers. So what the brake
+ * throws there leaves the method, also where a handler covers itself.
+ *
+ * <p>The brake and the method's depth stand in two variables after the method's own. Line numbers and the names of
+ * variables stay as they are.
+ */
+final class MethodInstrumenter extends StepCounter {
+    /** The JVM takes about as long to throw and unwind. */
+    private static final int STEPS_OF_A_THROW = 500;
+
+    /** A frame counts once more in the depth for each time that it has this many variables and operands. */
+    private static final int SLOTS_OF_A_FRAME = 32;
+
+    private static final int ADDED_STACK = 8;
+
+    private final ClassInstrumenter owner;
+    private final StepCounter whole;
+    private final String name;
+    private final String descriptor;
+    private final int brakeVariable;
+    private final int depthVariable;
+    private final int frames;
+    private final SizeCharges charges;
+    private final Label prologue = new Label();
+    private final Map<Label, Integer> stepsBefore = new HashMap<>();
+    private final Map<Label, Label> entriesOfHandlers = new LinkedHashMap<>();
+    private final Map<Label, Frame> framesOfHandlers = new HashMap<>();
+    private Label lastLabel;
+    private int line;
+
+    private record Frame(Object[] locals, Object[] stack) {}
+
+    /** @param whole has seen the whole method */
+    MethodInstrumenter(ClassInstrumenter owner, MethodVisitor out, StepCounter whole, String name, String descriptor) {
+        super(out);
+        this.owner = owner;
+        this.whole = whole;
+        this.name = name;
+        this.descriptor = descriptor;
+        this.brakeVariable = whole.maxLocals();
+        this.depthVariable = brakeVariable + 1;
+        this.frames = 1 + (whole.maxLocals() + whole.maxStack()) / SLOTS_OF_A_FRAME;
+        this.charges = new SizeCharges(out, brakeVariable, depthVariable + 1);
+    }
+
+    @Override
+    public void visitCode() {
+        mv.visitCode();
+        mv.visitLabel(prologue);
+        charges.push(whole.steps());
+        charges.push(frames);
+        charges.callStatic("enter", "(II)L" + SizeCharges.BRAKE + ";");
+        mv.visitInsn(Opcodes.DUP);
+        mv.visitVarInsn(Opcodes.ASTORE, brakeVariable);
+        charges.call("depth", "()I");
+        mv.visitVarInsn(Opcodes.ISTORE, depthVariable);
+        if (name.equals("<init>")) {
+            charges.allocate(Sizes.HEADER + Sizes.ELEMENT * owner.instanceFields());
+        }
+    }
+
+    @Override
+    public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
+        super.visitTryCatchBlock(start, end, entriesOfHandlers.computeIfAbsent(handler, first -> new Label()), type);
+    }
+
+    @Override
+    public void visitLabel(Label label) {
+        stepsBefore.put(label, steps());
+        lastLabel = label;
+        super.visitLabel(label);
+    }
+
+    /** The first line begins with the prologue, and again after it if a loop returns there. */
+    @Override
+    public void visitLineNumber(int number, Label start) {
+        line = number;
+        if (steps() == 0) {
+            super.visitLineNumber(number, prologue);
+        }
+        if (steps() > 0 || whole.beginsWithJumpTarget()) {
+            super.visitLineNumber(number, start);
+        }
+    }
+
+    @Override
+    public void visitLocalVariable(String variable, String type, String signature, Label start, Label end, int index) {
+        boolean isFromTheStart = stepsBefore.getOrDefault(start, -1) == 0;
+        super.visitLocalVariable(variable, type, signature, isFromTheStart ? prologue : start, end, index);
+    }
+
+    @Override
+    public void visitFrame(int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
+        List<Object> all = new ArrayList<>(Arrays.asList(locals).subList(0, localCount));
+        int slots = 0;
+        for (Object local : all) {
+            slots += Opcodes.LONG.equals(local) || Opcodes.DOUBLE.equals(local) ? 2 : 1;
+        }
+        if (slots > brakeVariable) {
+            throw new IllegalArgumentException("a frame has more variables than its method");
+        }
+        for (; slots < brakeVariable; slots++) {
+            all.add(Opcodes.TOP);
+        }
+        all.add(SizeCharges.BRAKE);
+        all.add(Opcodes.INTEGER);
+        Frame frame = new Frame(all.toArray(), Arrays.copyOf(stack, stackCount));
+        if (entriesOfHandlers.containsKey(lastLabel)) {
+            framesOfHandlers.putIfAbsent(lastLabel, frame);
+        }
+        write(frame);
+    }
+
+    private void write(Frame frame) {
+        mv.visitFrame(Opcodes.F_NEW, frame.locals().length, frame.locals(), frame.stack().length, frame.stack());
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label target) {
+        chargeJumpBack(target);
+        super.visitJumpInsn(opcode, target);
+    }
+
+    @Override
+    public void visitTableSwitchInsn(int min, int max, Label otherwise, Label... targets) {
+        chargeJumpBack(otherwise, targets);
+        super.visitTableSwitchInsn(min, max, otherwise, targets);
+    }
+
+    @Override
+    public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] targets) {
+        chargeJumpBack(otherwise, targets);
+        super.visitLookupSwitchInsn(otherwise, keys, targets);
+    }
+
+    private void chargeJumpBack(Label target, Label... others) {
+        int earliest = stepsBefore.getOrDefault(target, Integer.MAX_VALUE);
+        for (Label other : others) {
+            earliest = Math.min(earliest, stepsBefore.getOrDefault(other, Integer.MAX_VALUE));
+        }
+        if (earliest != Integer.MAX_VALUE) {
+            charges.loadBrake();
+            charges.push(steps() - earliest + 1);
+            charges.call("step", "(I)V");
+        }
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+        if (opcode == Opcodes.ARETURN && name.equals("toString") && descriptor.equals("()Ljava/lang/String;")) {
+            charges.copyOfText(); // which the JDK makes when it prints a list of such objects
+        }
+        if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+            charges.loadBrake();
+            mv.visitVarInsn(Opcodes.ILOAD, depthVariable);
+            charges.push(frames);
+            charges.call("leave", "(II)V");
+        }
+        super.visitInsn(opcode);
+    }
+
+    @Override
+    public void visitIntInsn(int opcode, int operand) {
+        if (opcode == Opcodes.NEWARRAY) {
+            charges.array(1, operand == Opcodes.T_BYTE || operand == Opcodes.T_BOOLEAN ? 1 : Sizes.ELEMENT);
+        }
+        super.visitIntInsn(opcode, operand);
+    }
+
+    @Override
+    public void visitTypeInsn(int opcode, String type) {
+        if (opcode == Opcodes.ANEWARRAY) {
+            charges.array(1, Sizes.ELEMENT);
+        }
+        super.visitTypeInsn(opcode, type);
+    }
+
+    @Override
+    public void visitMultiANewArrayInsn(String type, int dimensions) {
+        charges.array(dimensions, Sizes.ELEMENT);
+        super.visitMultiANewArrayInsn(type, dimensions);
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String type, String method, String signature, boolean isInterface) {
+        boolean hasReceiver = opcode != Opcodes.INVOKESTATIC && !method.equals("<init>");
+        charges.invocation(owner.charge(type, method, signature), hasReceiver, method, signature);
+        if (method.equals("<init>") && type.startsWith("java/") && type.endsWith("Exception")) {
+            charges.stackTrace();
+        }
+        super.visitMethodInsn(opcode, type, method, signature, isInterface);
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String method, String signature, Handle bootstrap, Object... arguments) {
+        Object[] passed = arguments;
+        switch (bootstrap.getOwner()) {
+            case "java/lang/invoke/StringConcatFactory" -> charges.concatenation(signature, arguments);
+            case "java/lang/runtime/ObjectMethods" -> charges.recordMethod(method, signature, arguments);
+            case "java/lang/invoke/LambdaMetafactory" -> {
+                passed = arguments.clone();
+                passed[1] = owner.counted((Handle) arguments[1], signature, line);
+            }
+            default -> throw new IllegalArgumentException("it has the bootstrap method " + bootstrap.getName());
+        }
+        super.visitInvokeDynamicInsn(method, signature, bootstrap, passed);
+    }
+
+    @Override
+    public void visitMaxs(int stack, int locals) {
+        entriesOfHandlers.forEach((handler, entry) -> {
+            if (!framesOfHandlers.containsKey(handler)) {
+                throw new IllegalArgumentException("a handler has no stack map frame");
+            }
+            mv.visitLabel(entry);
+            write(framesOfHandlers.get(handler));
+            mv.visitInsn(Opcodes.DUP);
+            charges.loadBrake();
+            mv.visitInsn(Opcodes.SWAP);
+            mv.visitVarInsn(Opcodes.ILOAD, depthVariable);
+            charges.push(STEPS_OF_A_THROW + whole.steps());
+            charges.call("caught", "(Ljava/lang/Object;II)V");
+            mv.visitJumpInsn(Opcodes.GOTO, handler);
+        });
+        super.visitMaxs(stack + ADDED_STACK, charges.maxLocals());
+    }
+}

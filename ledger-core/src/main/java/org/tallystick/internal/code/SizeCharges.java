@@ -1,0 +1,255 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.tallystick.internal.code.check.Charge;
+
+/**
+ * Writes the instructions that charge the {@link Brake} for an operation whose cost depends on its operands, before it
+ * happens. Each leaves the operand stack as it found it, and has no branch.
+ */
+final class SizeCharges {
+    static final String BRAKE = Type.getInternalName(Brake.class);
+
+    private static final Type OBJECT = Type.getType(Object.class);
+    private static final int BYTES_OF_A_STACK_TRACE = 4 << 10;
+
+    /** Members that only read their operands. They cost steps, and no memory. */
+    private static final Set<String> READERS = Set.of(
+            "compare",
+            "compareTo",
+            "contains",
+            "containsAll",
+            "containsKey",
+            "containsValue",
+            "endsWith",
+            "equals",
+            "get",
+            "getOrDefault",
+            "indexOf",
+            "isBlank",
+            "lastIndexOf",
+            "remove",
+            "removeAll",
+            "retainAll",
+            "startsWith");
+
+    private final MethodVisitor out;
+    private final int brakeVariable;
+    private final int firstSpare;
+    private int maxLocals;
+
+    /** An operand that stands in a spare variable meanwhile. */
+    private record Operand(Type type, int variable) {
+        boolean isObject() {
+            return type.getSort() == Type.OBJECT || type.getSort() == Type.ARRAY;
+        }
+    }
+
+    /** @param firstSpare from this variable on, all are free */
+    SizeCharges(MethodVisitor out, int brakeVariable, int firstSpare) {
+        this.out = out;
+        this.brakeVariable = brakeVariable;
+        this.firstSpare = firstSpare;
+        this.maxLocals = firstSpare;
+    }
+
+    /** The variables of the method with the spare ones that were used. */
+    int maxLocals() {
+        return maxLocals;
+    }
+
+    /** Before a call of a method or constructor. */
+    void invocation(Charge charge, boolean hasReceiver, String name, String descriptor) {
+        if (charge == Charge.NONE) {
+            return;
+        }
+        List<Operand> arguments = store(Type.getArgumentTypes(descriptor));
+        List<Operand> operands = new ArrayList<>(arguments);
+        if (hasReceiver) {
+            out.visitInsn(Opcodes.DUP);
+            operands.add(storeAfter(arguments));
+        }
+        loadBrake();
+        switch (charge) {
+            case SIZE -> sum(operands, "shallowSize");
+            case DEEP -> sum(operands, "deepSize");
+            case ARGUMENTS -> sum(arguments, "deepSize");
+            case PRODUCT -> product(operands);
+            case COUNT -> {
+                out.visitLdcInsn((long) Sizes.ELEMENT);
+                load(arguments.stream()
+                        .filter(argument -> argument.type().equals(Type.INT_TYPE))
+                        .findFirst()
+                        .orElseThrow());
+                callStatic("arraySize", "(JI)J");
+            }
+            case RANGE -> {
+                arguments.forEach(this::loadAsLong);
+                callStatic("rangeSize", "(JJ)J");
+            }
+            default -> throw new IllegalStateException("no instructions for the charge " + charge);
+        }
+        call(READERS.contains(name) ? "scan" : "allocate", "(J)V");
+        arguments.forEach(this::load);
+    }
+
+    /** Before texts are joined with {@code +}; the constants are those of the recipe. */
+    void concatenation(String descriptor, Object[] constants) {
+        List<Operand> parts = store(Type.getArgumentTypes(descriptor));
+        long fixed = (long) Sizes.BOXED_ELEMENT * parts.size();
+        for (Object constant : constants) {
+            fixed += constant.toString().length();
+        }
+        loadBrake();
+        sum(parts, "deepSize");
+        out.visitLdcInsn(fixed);
+        out.visitInsn(Opcodes.LADD);
+        call("allocate", "(J)V");
+        parts.forEach(this::load);
+    }
+
+    /** Before the {@code equals}, {@code hashCode} or {@code toString} that the JVM makes for a record. */
+    void recordMethod(String name, String descriptor, Object[] bootstrapArguments) {
+        List<Operand> operands = store(Type.getArgumentTypes(descriptor));
+        loadBrake();
+        out.visitLdcInsn((long) Sizes.ELEMENT * bootstrapArguments.length);
+        for (Object argument : bootstrapArguments) {
+            if (argument instanceof Handle field && field.getDesc().length() > 1) { // else it is a primitive
+                loadBrake();
+                load(operands.get(0));
+                out.visitFieldInsn(Opcodes.GETFIELD, field.getOwner(), field.getName(), field.getDesc());
+                call("deepSize", "(Ljava/lang/Object;)J");
+                out.visitInsn(Opcodes.LADD);
+            }
+        }
+        call(name.equals("toString") ? "allocate" : "scan", "(J)V");
+        operands.forEach(this::load);
+    }
+
+    /** Before an array is made, with a length for each dimension on the stack. */
+    void array(int dimensions, int elementBytes) {
+        Type[] types = new Type[dimensions];
+        Arrays.fill(types, Type.INT_TYPE);
+        List<Operand> lengths = store(types);
+        loadBrake();
+        out.visitLdcInsn((long) elementBytes);
+        for (int i = dimensions - 1; i >= 0; i--) {
+            load(lengths.get(i));
+            callStatic("arraySize", "(JI)J");
+        }
+        call("allocate", "(J)V");
+        lengths.forEach(this::load);
+    }
+
+    /** For the text on top of the stack. */
+    void copyOfText() {
+        out.visitInsn(Opcodes.DUP);
+        Operand text = storeAfter(List.of());
+        loadBrake();
+        sum(List.of(text), "shallowSize");
+        call("allocate", "(J)V");
+    }
+
+    /** Before an exception of the JDK is made. */
+    void stackTrace() {
+        allocate(BYTES_OF_A_STACK_TRACE);
+    }
+
+    void allocate(int bytes) {
+        loadBrake();
+        push(bytes);
+        out.visitInsn(Opcodes.I2L);
+        call("allocate", "(J)V");
+    }
+
+    private void sum(List<Operand> operands, String measure) {
+        out.visitInsn(Opcodes.LCONST_0);
+        for (Operand operand : operands) {
+            if (operand.isObject()) {
+                measure(operand, measure);
+                out.visitInsn(Opcodes.LADD);
+            }
+        }
+    }
+
+    private void product(List<Operand> operands) {
+        out.visitInsn(Opcodes.LCONST_0);
+        for (Operand operand : operands) {
+            if (operand.isObject()) {
+                measure(operand, "deepSize");
+                callStatic("product", "(JJ)J");
+            }
+        }
+    }
+
+    private void measure(Operand operand, String measure) {
+        loadBrake();
+        load(operand);
+        call(measure, "(Ljava/lang/Object;)J");
+    }
+
+    /** Moves operands from the stack to the spare variables, and returns them in their order. */
+    private List<Operand> store(Type[] types) {
+        List<Operand> operands = new ArrayList<>();
+        int next = firstSpare;
+        for (Type type : types) {
+            operands.add(new Operand(type, next));
+            next += type.getSize();
+        }
+        maxLocals = Math.max(maxLocals, next);
+        for (int i = types.length - 1; i >= 0; i--) {
+            out.visitVarInsn(types[i].getOpcode(Opcodes.ISTORE), operands.get(i).variable());
+        }
+        return operands;
+    }
+
+    /** Moves one more object from the stack to a spare variable. */
+    private Operand storeAfter(List<Operand> stored) {
+        int variable = firstSpare
+                + stored.stream().mapToInt(operand -> operand.type().getSize()).sum();
+        maxLocals = Math.max(maxLocals, variable + 1);
+        out.visitVarInsn(Opcodes.ASTORE, variable);
+        return new Operand(OBJECT, variable);
+    }
+
+    private void load(Operand operand) {
+        out.visitVarInsn(operand.type().getOpcode(Opcodes.ILOAD), operand.variable());
+    }
+
+    private void loadAsLong(Operand number) {
+        load(number);
+        if (number.type().equals(Type.INT_TYPE)) {
+            out.visitInsn(Opcodes.I2L);
+        }
+    }
+
+    void loadBrake() {
+        out.visitVarInsn(Opcodes.ALOAD, brakeVariable);
+    }
+
+    void push(int value) {
+        if (value <= Byte.MAX_VALUE) {
+            out.visitIntInsn(Opcodes.BIPUSH, value);
+        } else if (value <= Short.MAX_VALUE) {
+            out.visitIntInsn(Opcodes.SIPUSH, value);
+        } else {
+            out.visitLdcInsn(value);
+        }
+    }
+
+    /** Calls a method of the brake. */
+    void call(String name, String descriptor) {
+        out.visitMethodInsn(Opcodes.INVOKEVIRTUAL, BRAKE, name, descriptor, false);
+    }
+
+    void callStatic(String name, String descriptor) {
+        out.visitMethodInsn(Opcodes.INVOKESTATIC, BRAKE, name, descriptor, false);
+    }
+}

@@ -1,0 +1,107 @@
+package org.tallystick.internal.code;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+
+/**
+ * Estimates the bytes of values that a contract hands to the JDK or the core. Runs no code of a contract: its own objects
+ * count as small, since their methods are counted when they run.
+ */
+final class Sizes {
+    static final int HEADER = 16;
+    static final int ELEMENT = 8;
+    static final int BOXED_ELEMENT = HEADER + ELEMENT;
+
+    /** The accessors of those fields of a record of the core that hold objects. */
+    private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> type) {
+            return Arrays.stream(type.getRecordComponents())
+                    .filter(component -> !component.getType().isPrimitive())
+                    .map(RecordComponent::getAccessor)
+                    .filter(Method::trySetAccessible)
+                    .toList();
+        }
+    };
+
+    private Sizes() {}
+
+    static long shallow(Object value) {
+        if (value instanceof String text) {
+            return text.length();
+        } else if (value instanceof Bytes bytes) {
+            return bytes.size();
+        } else if (value == null || isSmall(value)) {
+            return 0;
+        } else if (value instanceof StringBuilder text) {
+            return text.length();
+        } else if (value instanceof Collection<?> items) {
+            return (long) ELEMENT * items.size();
+        } else if (value instanceof Map<?, ?> map) {
+            return 2L * BOXED_ELEMENT * map.size();
+        } else if (value instanceof byte[] bytes) {
+            return bytes.length;
+        }
+        return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
+    }
+
+    /** Takes a step for each part, so it ends for a list that holds itself, or another a billion times over. */
+    static long deep(Object value, Brake brake, int nesting) {
+        long size = shallow(value);
+        if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
+            return size;
+        }
+        brake.requireDepth(nesting);
+        for (Object part : partsOf(value)) {
+            brake.step(2);
+            size += ELEMENT + deep(part, brake, nesting + 1);
+        }
+        return size;
+    }
+
+    private static boolean isSmall(Object value) {
+        return value instanceof AccountId
+                || value instanceof Amount
+                || value instanceof Number
+                || (value.getClass().getClassLoader() instanceof CodeLoader && !value.getClass().isArray());
+    }
+
+    private static Collection<?> partsOf(Object value) {
+        if (value instanceof Collection<?> items) {
+            return items;
+        } else if (value instanceof Optional<?> maybe) {
+            return maybe.isPresent() ? List.of(maybe.get()) : List.of();
+        } else if (value instanceof Map<?, ?> map) {
+            return map.entrySet();
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return Arrays.asList(entry.getKey(), entry.getValue());
+        } else if (value instanceof Object[] items) {
+            return Arrays.asList(items);
+        } else if (value instanceof Record && ClassNames.isOfCore(value.getClass().getName())) {
+            return fieldsOf(value);
+        }
+        return List.of();
+    }
+
+    private static List<Object> fieldsOf(Object record) {
+        List<Method> accessors = ACCESSORS.get(record.getClass());
+        Object[] fields = new Object[accessors.size()];
+        try {
+            for (int i = 0; i < fields.length; i++) {
+                fields[i] = accessors.get(i).invoke(record);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("a record of the core cannot be read", e);
+        }
+        return Arrays.asList(fields);
+    }
+}
