@@ -36,6 +36,8 @@ module org.tallystick.core {
     // For the other modules of Tallystick only. Nothing in these packages is promised to stay.
     exports org.tallystick.internal.attachment to
             org.tallystick.testkit;
+    exports org.tallystick.internal.brake to // and, at run time, to each loaded contract
+            org.tallystick.testkit;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to

@@ -49,8 +49,9 @@ class CoreArchitectureTest extends ArchitectureContract {
         "model,    ''",
         "internal.files, ''",
         "crypto,   model internal.files",
-        "codec,    model crypto",
-        "schema,   model codec",
+        "internal.brake, model",
+        "codec,    model crypto internal.brake",
+        "schema,   model codec internal.brake",
         "contract, model codec crypto schema",
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus",
@@ -96,7 +97,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
         String published =
-                "model internal.files codec crypto schema contract spi proof api internal.index internal." + name;
+                "model internal.files codec crypto schema contract spi proof api internal.brake internal.index internal." + name;
         String parts = below.isEmpty() ? "" : " internal." + below.replace(" ", " internal.");
         packageDependsOnlyOnThoseBelowIt("internal." + name, published + parts);
     }

@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.tallystick.internal.brake.Brake;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
@@ -15,6 +16,9 @@ import org.tallystick.model.PublicKey;
  * value. Grows as needed; not safe for use by several threads.
  */
 public final class CanonicalWriter {
+    /** From this size on a buffer counts against the limits of a contract that has it written. */
+    private static final int MIN_BRAKED_BYTES = 2 << 10;
+
     private byte[] buffer;
     private int size;
 
@@ -216,8 +220,11 @@ public final class CanonicalWriter {
     private void reserve(int more) {
         int needed = Math.addExact(size, more);
         if (needed > buffer.length) {
-            buffer =
-                    Arrays.copyOf(buffer, (int) Math.min(Integer.MAX_VALUE - 8L, Math.max(needed, buffer.length * 2L)));
+            int capacity = (int) Math.min(Integer.MAX_VALUE - 8L, Math.max(needed, buffer.length * 2L));
+            if (capacity >= MIN_BRAKED_BYTES) {
+                Brake.allocateIfEngaged(capacity);
+            }
+            buffer = Arrays.copyOf(buffer, capacity);
         }
     }
 }

@@ -213,6 +213,11 @@ public final class ContractCodec {
             return (Record) codec.decode(encoded);
         }
 
+        /** Encoded settings for people, in one line. Makes no instance of the record. */
+        public String inWords(Bytes encoded) throws MalformedException {
+            return ValueCodec.of(type, Binding.GENERIC, type.name()).decode(encoded).toString();
+        }
+
         /** The bytes of settings that are given as a JSON object with a member for each field. */
         @SuppressWarnings("unchecked")
         public Bytes fromJson(String json) throws MalformedException {

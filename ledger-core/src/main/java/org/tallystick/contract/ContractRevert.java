@@ -49,7 +49,10 @@ public final class ContractRevert extends Exception {
         return code;
     }
 
-    /** The record that says why, if it was thrown here. */
+    /**
+     * The record that says why, if it was thrown here. That of another contract is there if the contract that asked names its
+     * class, in the same form.
+     */
     public Optional<Reason> reason() {
         return Optional.ofNullable(reason);
     }
@@ -77,6 +80,11 @@ public final class ContractRevert extends Exception {
     /** The same for the call at a place in a batch. Has no effect on a receipt when another contract throws it. */
     public ContractRevert inCall(int place) {
         return new ContractRevert(code, getMessage(), reason, values, contract, OptionalInt.of(place));
+    }
+
+    /** The same for a contract that has other classes than the one that reverted. */
+    ContractRevert withReason(Optional<Reason> copy) {
+        return new ContractRevert(code, getMessage(), copy.orElse(null), values, contract, call);
     }
 
     /** The same, as it leaves a contract. */

@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.ValueCodec;
@@ -368,7 +369,14 @@ final class RecordClasses implements Binding {
     }
 
     @Override
-    public String nameOf(Object value) {
+    public Function<Object, String> namesOf(List<RecordType> types) {
+        Map<Class<?>, String> own = new HashMap<>();
+        types.forEach(type -> own.put(classes.get(type.name()), type.name()));
+        return value -> own.getOrDefault(value.getClass(), value.getClass().getName());
+    }
+
+    /** The name of a record's type; that of its class if the contract does not use it. */
+    String nameOf(Object value) {
         return names.getOrDefault(value.getClass(), value.getClass().getName());
     }
 

@@ -272,10 +272,17 @@ public abstract class RecordContract implements Contract<Call<?>> {
         return codec().encodeAnswer(query, answer(query, state));
     }
 
-    /** Answers a query without encoding it. */
+    /**
+     * Answers a query. Only a copy of the query's class from another class loader is encoded on the way.
+     *
+     * @throws IllegalArgumentException when the contract has no such query, or the copy has another form
+     */
     @SuppressWarnings("unchecked")
     public final <R> R answer(Query<R> query, StateReader state) throws ContractRevert {
-        return (R) encodingReverts(() -> answers.get(query.getClass()).apply(query, state));
+        Answer<Object, Object> answer = answers.get(query.getClass());
+        return answer == null
+                ? CopiedRecord.ask(this, query, state)
+                : (R) encodingReverts(() -> answer.apply(query, state));
     }
 
     private interface Step {

@@ -19,7 +19,8 @@ public interface StateReader {
     }
 
     /**
-     * Asks any contract of the ledger, as of the same moment.
+     * Asks any contract of the ledger, as of the same moment: the one in force that has a query with this class's full name.
+     * The call fails if there is none or more than one, or if that query has another form than the one compiled against.
      *
      * @throws ContractRevert when it cannot answer; the receipt names the contract that reverted
      */

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.block.BlockShares.Resources;
+import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator.Violation;
@@ -16,6 +17,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -39,7 +41,8 @@ public record BlockBuilder(
         BiConsumer<Hash, Violation> leaveOut,
         NodeId self,
         Set<PublicKey> keys,
-        LongSupplier nanoTime) {
+        LongSupplier nanoTime,
+        Probation probation) {
     /** How many times a block's worth of transactions is looked at, as some stand in earlier blocks not yet final. */
     private static final int LOOK_AHEAD = 4;
 
@@ -136,6 +139,7 @@ public record BlockBuilder(
                 parameters.maxBlockTransactions(),
                 parameters.maxBlockBytes(),
                 execution.unitLimit(),
+                execution.stepLimit(),
                 millis * 1_000_000);
         BlockShares shares = new BlockShares(byPayer, limit, maxLead);
         List<EncodedTransaction> picked = new ArrayList<>();
@@ -152,14 +156,15 @@ public record BlockBuilder(
                 continue;
             }
             long unitsBefore = execution.unitsUsed();
+            long stepsBefore = execution.stepsUsed();
             long before = now;
-            Violation violation = execution.add(transaction).orElse(null);
+            Violation violation = add(execution, transaction, now).orElse(null);
             now = nanoTime.getAsLong();
             if (violation == null) {
                 picked.add(transaction);
                 bytes += transaction.size();
                 begun = true;
-                shares.charge(new Resources(1, transaction.size(), execution.unitsUsed() - unitsBefore, now - before));
+                shares.charge(new Resources(1, transaction.size(), execution.unitsUsed() - unitsBefore, execution.stepsUsed() - stepsBefore, now - before));
             } else if (violation instanceof Violation.BlockFull) {
                 break;
             } else if (!(violation instanceof Violation.SequenceUsed)) { // that one stands in a block not yet final
@@ -167,9 +172,23 @@ public record BlockBuilder(
                     leaveOut.accept(transaction.id(), violation);
                     begun = true;
                 }
-                shares.charge(new Resources(0, 0, 0, now - before));
+                shares.charge(new Resources(0, 0, 0, 0, now - before));
             }
         }
         return picked;
+    }
+
+    /** Executes a transaction, with low limits if the brake has stopped a call of its sender lately. */
+    private Optional<Violation> add(Execution execution, EncodedTransaction transaction, long now) {
+        AccountId sender = transaction.transaction().body().sender();
+        boolean isOnProbation = probation.holds(sender, now);
+        Optional<Violation> violation =
+                execution.add(transaction, isOnProbation ? BrakeLimits.PROBATION : BrakeLimits.LEADER);
+        if (!(violation.orElse(null) instanceof Violation.ContractError error) || !error.isStop()) {
+            return violation;
+        }
+        probation.begin(sender, now);
+        String hint = "; the limits are low for a minute after a call of the same sender was stopped";
+        return isOnProbation ? Optional.of(new Violation.ContractError(error.message() + hint, true)) : violation;
     }
 }

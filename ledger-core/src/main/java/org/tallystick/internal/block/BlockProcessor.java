@@ -265,7 +265,7 @@ public final class BlockProcessor {
             done.accept(new CheckResult.UnknownParent());
             return;
         }
-        Verdict verdict = executions.time(() -> checks.execute(block, parent.get(), transactions));
+        Verdict verdict = executions.time(() -> checks.execute(block, parent.get(), transactions, certified));
         if (verdict instanceof Verdict.Good good) {
             tree.add(good.state());
             done.accept(timely(good.state(), certified));

@@ -13,18 +13,18 @@ import org.tallystick.internal.codec.EncodedTransaction;
  */
 final class BlockShares {
     /** Amounts of all that a block has a limit for. */
-    record Resources(long transactions, long bytes, long units, long nanos) {
-        static final Resources NONE = new Resources(0, 0, 0, 0);
+    record Resources(long transactions, long bytes, long units, long steps, long nanos) {
+        static final Resources NONE = new Resources(0, 0, 0, 0, 0);
 
         Resources plus(Resources more) {
             return new Resources(
-                    transactions + more.transactions, bytes + more.bytes, units + more.units, nanos + more.nanos);
+                    transactions + more.transactions, bytes + more.bytes, units + more.units, steps + more.steps, nanos + more.nanos);
         }
 
         double largestPartOf(Resources limit) {
-            return Math.max(
-                    Math.max((double) transactions / limit.transactions, (double) bytes / limit.bytes),
-                    Math.max((double) units / limit.units, (double) nanos / limit.nanos));
+            double ofRoom = Math.max((double) transactions / limit.transactions, (double) bytes / limit.bytes);
+            double ofWork = Math.max((double) units / limit.units, (double) steps / limit.steps);
+            return Math.max(Math.max(ofRoom, ofWork), (double) nanos / limit.nanos);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.RecoveryBlock;
+import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
@@ -145,13 +146,17 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
         return Optional.empty();
     }
 
-    /** Executes a block whose form and signatures are good, and compares the outcome with the header. */
-    public Verdict execute(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions) {
+    /**
+     * Executes a block whose form and signatures are good, and compares the outcome with the header.
+     *
+     * @param certified whether a quorum has executed it; then the brake has no limits, whatever this node would count
+     */
+    public Verdict execute(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
         BlockHeader header = block.header();
         if (!parent.history().root().equals(header.historyRoot())) {
             return new Verdict.Bad("the history root is not that of the parent's chain");
         }
-        Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp());
+        Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp(), certified ? BrakeLimits.NONE : BrakeLimits.VOTER);
         for (EncodedTransaction transaction : transactions) {
             Optional<AccountValidator.Violation> violation = execution.add(transaction);
             if (violation.isPresent() && violation.get() instanceof AccountValidator.Violation.ContractError error) {

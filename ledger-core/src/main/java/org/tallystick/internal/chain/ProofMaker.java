@@ -16,6 +16,9 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.crypto.MerkleProofs;
@@ -85,7 +88,7 @@ public final class ProofMaker {
         } else if (what instanceof What.ValueOf value) {
             return values(request, List.of(HashedKey.of(new StateKey(value.space(), value.key()))));
         } else if (what instanceof What.AnswerTo answer) {
-            return values(request, read(answer));
+            return answer(request, answer);
         } else if (what instanceof What.SchemasAt schemas) {
             return schemas.height() > head ? above(schemas.height()) : values(request, keysOf(schemas));
         } else if (what instanceof What.HistoryOf older) {
@@ -152,20 +155,29 @@ public final class ProofMaker {
         return keys;
     }
 
+    private ProofResult answer(ProofRequest request, What.AnswerTo wanted) {
+        try {
+            return values(request, read(wanted));
+        } catch (BrakeError e) { // no proof, as its reader would run the same query without a brake
+            return new ProofResult.Unknown("the query ends with " + ContractSet.describe(e));
+        }
+    }
+
     /** The keys that a contract reads for an answer, also for one that it cannot give. */
     private Set<HashedKey> read(What.AnswerTo wanted) {
         Set<HashedKey> keys = new LinkedHashSet<>();
         Contract<?> contract = contracts
                 .find(wanted.contract())
                 .orElseThrow(() -> new LedgerException("the ledger lists no contract " + wanted.contract()));
+        StateReader state = new ContractStateReader(contracts, contract.id(), key -> {
+            keys.add(key);
+            return view.state(key);
+        });
         try {
-            contract.query(wanted.query(), new ContractStateReader(contracts, contract.id(), key -> {
-                keys.add(key);
-                return view.state(key);
-            }));
+            Brake.forQuery().run(() -> contract.query(wanted.query(), state));
         } catch (ContractRevert | ResourceMeter.Exhausted e) {
             LOG.debug("a proof that contract {} cannot answer", contract.id(), SafeText.thrown(e));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | BrakeError e) {
             throw e;
         } catch (Throwable e) {
             throw ContractSet.failedQuery(contract.id(), e);

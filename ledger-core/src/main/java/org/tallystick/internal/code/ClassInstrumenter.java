@@ -1,5 +1,6 @@
 package org.tallystick.internal.code;
 
+import org.tallystick.internal.brake.Brake;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

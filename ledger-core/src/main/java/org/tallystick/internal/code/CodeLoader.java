@@ -1,33 +1,53 @@
 package org.tallystick.internal.code;
 
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.tallystick.model.Bytes;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.tallystick.internal.code.check.Members;
 import org.tallystick.model.ContractCode;
 
 /**
- * Defines the classes of one version of a contract. They see one another, the JDK and the core, and nothing else of the host.
- * It holds no resource: the JVM unloads it once nothing refers to the contract.
+ * Defines the instrumented classes of one version of a contract. They see one another, the JDK and the core, and nothing else
+ * of the host. It holds no resource: the JVM unloads it once nothing refers to the contract.
  */
 final class CodeLoader extends ClassLoader {
     private final ContractCode code;
+    private final SortedMap<String, byte[]> undefined = new TreeMap<>();
 
+    /** Instruments code that has passed the check, or throws {@link InvalidCodeException}. */
     CodeLoader(ContractCode code) {
-        super(code.id() + "-v" + code.version(), CodeLoader.class.getClassLoader());
+        super(BrakeError.LOADER_PREFIX + code.id() + " " + code.version(), CodeLoader.class.getClassLoader());
         this.code = code;
+        Members members = new Members(code);
+        code.classes()
+                .forEach((name, classFile) -> undefined.put(name, ClassInstrumenter.instrument(name, classFile, members)));
         clearAssertionStatus(); // -ea is a setting of one host
+        Brake.class.getModule().addExports(Brake.class.getPackageName(), getUnnamedModule());
     }
 
     ContractCode code() {
         return code;
     }
 
-    /** Loads, verifies and initialises every class, so that no call is the first to do so. */
-    List<Class<?>> initialiseAll() throws ClassNotFoundException {
+    /** Has the JVM load and verify every class, which runs none of their code. */
+    List<Class<?>> linkAll() throws ClassNotFoundException {
         List<Class<?>> classes = new ArrayList<>();
-        for (Map.Entry<String, Bytes> entry : code.classes().entrySet()) {
-            classes.add(Class.forName(entry.getKey(), true, this));
+        for (String name : code.classes().keySet()) {
+            Class<?> type = Class.forName(name, false, this);
+            var unused = type.getDeclaredConstructors(); // HotSpot links a class for this; others do when it is initialised
+            classes.add(type);
+        }
+        return classes;
+    }
+
+    /** Also runs every static initialiser, so that no call is the first to do so. Needs a brake. */
+    List<Class<?>> initialiseAll() throws ClassNotFoundException {
+        List<Class<?>> classes = linkAll();
+        for (Class<?> type : classes) {
+            Class.forName(type.getName(), true, this);
         }
         return classes;
     }
@@ -39,16 +59,14 @@ final class CodeLoader extends ClassLoader {
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
-            return loaded == null ? findClass(name) : loaded;
+            if (loaded != null) {
+                return loaded;
+            }
+            byte[] classFile = undefined.remove(name);
+            if (classFile == null) {
+                throw new ClassNotFoundException(name + " is not part of " + code);
+            }
+            return defineClass(name, classFile, 0, classFile.length);
         }
-    }
-
-    @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-        Bytes classFile = code.classes().get(name);
-        if (classFile == null) {
-            throw new ClassNotFoundException(name + " is not part of " + code);
-        }
-        return defineClass(name, classFile.toArray(), 0, classFile.size());
     }
 }

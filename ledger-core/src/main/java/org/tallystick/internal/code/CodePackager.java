@@ -1,5 +1,6 @@
 package org.tallystick.internal.code;
 
+import org.tallystick.internal.brake.BrakeLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class CodePackager {
             throw LoadedCode.settingsNotKept(type.getName());
         }
         ContractCode code = LoadedCode.describe(contract, draft);
-        LoadedCode.load(code);
+        LoadedCode.load(code, BrakeLimits.LEADER);
         return code;
     }
 
@@ -102,7 +103,7 @@ public final class CodePackager {
      */
     public static ContractCode ofJar(ContractJar jar, String name, Optional<String> settings) {
         ContractCode code = LoadedCode.complete(draft(jar.contract(name), jar::find), settings);
-        LoadedCode.load(code);
+        LoadedCode.load(code, BrakeLimits.LEADER);
         return code;
     }
 

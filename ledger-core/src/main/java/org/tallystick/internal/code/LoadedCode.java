@@ -1,13 +1,19 @@
 package org.tallystick.internal.code;
 
+import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.Brake;
+import java.lang.annotation.AnnotationFormatError;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.code.check.CodeCheck;
 import org.tallystick.internal.code.check.FrozenCheck;
@@ -21,13 +27,17 @@ public final class LoadedCode {
 
     /**
      * Checks the classes, runs their static initialisers and the constructor, and compares the contract with what the code
-     * declares. Each call makes a new class loader, which is freed when the contract is no longer reachable.
+     * declares. All that runs under one {@link Brake}, and the contract runs only under one. Each call makes a new class loader, which is freed when the contract is no longer reachable.
      *
      * @return a {@link RecordContract} if the main class is one
      * @throws InvalidCodeException with all problems of the first step that finds any
      */
     public static Contract<?> load(ContractCode code) {
-        return open(code, (constructors, classes) -> {
+        return load(code, BrakeLimits.VOTER);
+    }
+
+    static Contract<?> load(ContractCode code, BrakeLimits limits) {
+        return open(code, limits, (constructors, classes) -> {
             Contract<?> contract = construct(constructors, code.settings(), classes);
             requireAsDeclared(code, describe(contract, code));
             if (contract instanceof RecordContract records) {
@@ -35,6 +45,58 @@ public final class LoadedCode {
             }
             return contract;
         });
+    }
+
+    /**
+     * What would keep a node from loading some code, as far as that can be told without running any of it: what {@link
+     * CodeCheck} finds, methods that are too large to be counted, classes that the JVM refuses, and wrong constructors. The
+     * JVM has a say in it, so the answer must not decide the outcome of a transaction.
+     */
+    public static List<String> problems(ContractCode code) {
+        try {
+            constructorsOf(code);
+            return List.of();
+        } catch (InvalidCodeException e) {
+            return e.problems();
+        }
+    }
+
+    /**
+     * The settings of some code for people, such as {@code Settings(percent=3)}; empty if it has none. Runs none of the code.
+     * So settings with an enum, whose constants only its initialiser knows, are given in hexadecimal.
+     */
+    public static Optional<String> settingsInWords(ContractCode code) {
+        if (code.settings().size() == 0) {
+            return Optional.empty();
+        }
+        try {
+            return new Brake(new BrakeLimits(0, 0, 0))
+                    .run(() -> Optional.of(
+                            constructorsOf(code).settingsCodec().orElseThrow().inWords(code.settings())));
+        } catch (MalformedException | RuntimeException | BrakeError | LinkageError | AnnotationFormatError e) {
+            return Optional.of(code.settings().toHex());
+        }
+    }
+
+    private static ContractConstructors constructorsOf(ContractCode code) {
+        CodeLoader loader = checkedLoader(code);
+        try {
+            loader.linkAll();
+            return constructorsIn(loader);
+        } catch (ClassNotFoundException | LinkageError | StackOverflowError e) {
+            throw new InvalidCodeException(code.mainClass(), inWords(e));
+        }
+    }
+
+    private static CodeLoader checkedLoader(ContractCode code) {
+        requireNone(code.mainClass(), CodeCheck.problems(code));
+        return new CodeLoader(code);
+    }
+
+    private static ContractConstructors constructorsIn(CodeLoader loader) throws ClassNotFoundException {
+        ContractCode code = loader.code();
+        return ContractConstructors.of(
+                loader.loadClass(code.mainClass()), code.classes().get(code.mainClass()));
     }
 
     /** The code from which a contract was loaded; empty for one whose classes are the host's. */
@@ -50,7 +112,7 @@ public final class LoadedCode {
      * @param settings as JSON; if empty, the constructor without parameters chooses them
      */
     static ContractCode complete(ContractCode draft, Optional<String> settings) {
-        return open(draft, (constructors, classes) -> {
+        return open(draft, BrakeLimits.LEADER, (constructors, classes) -> {
             if (settings.isPresent()) {
                 Bytes encoded = constructors
                         .settingsCodec()
@@ -87,22 +149,24 @@ public final class LoadedCode {
                 throws ReflectiveOperationException, MalformedException;
     }
 
-    private static <T> T open(ContractCode code, Work<T> work) {
-        requireNone(code.mainClass(), CodeCheck.problems(code));
-        CodeLoader loader = new CodeLoader(code);
+    private static <T> T open(ContractCode code, BrakeLimits limits, Work<T> work) {
+        CodeLoader loader = checkedLoader(code);
         try {
-            List<Class<?>> classes = loader.initialiseAll();
-            Class<?> main = loader.loadClass(code.mainClass());
-            return work.run(ContractConstructors.of(main, code.classes().get(code.mainClass())), classes);
+            return new Brake(limits).run(() -> {
+                List<Class<?>> classes = loader.initialiseAll();
+                return work.run(constructorsIn(loader), classes);
+            });
         } catch (InvalidCodeException e) {
             throw e;
-        } catch (ReflectiveOperationException | MalformedException | RuntimeException | LinkageError e) {
+        } catch (Exception | BrakeError | LinkageError | AssertionError | AnnotationFormatError | StackOverflowError e) {
             throw new InvalidCodeException(code.mainClass(), inWords(e));
         }
     }
 
     private static String inWords(Throwable thrown) {
-        if (thrown instanceof InvocationTargetException) {
+        if (thrown instanceof BrakeError) {
+            return "constructing it ends with " + thrown;
+        } else if (thrown instanceof InvocationTargetException) {
             return "its constructor throws " + thrown.getCause();
         } else if (thrown instanceof ExceptionInInitializerError) {
             return "a static initialiser throws " + thrown.getCause();
@@ -141,10 +205,21 @@ public final class LoadedCode {
         constructor.setAccessible(true);
         Contract<?> contract = (Contract<?>) constructor.newInstance(arguments);
         if (contract instanceof RecordContract records) {
-            records.codec(); // ends its construction
+            requireOwnRecords(records.codec()); // making the codec ends its construction
         }
         requireNone(contract.getClass().getName(), FrozenCheck.problems(contract, classes));
         return contract instanceof RecordContract ? contract : new LoadedRawContract<>(contract);
+    }
+
+    /** Else a contract could answer in the place of a built-in one. */
+    private static void requireOwnRecords(ContractCodec codec) {
+        for (Class<?> type : codec.types()) {
+            boolean isRequest = Call.class.isAssignableFrom(type) || Query.class.isAssignableFrom(type);
+            if (isRequest && ClassNames.isProvided(type.getName())) {
+                throw new IllegalArgumentException(
+                        type.getName() + " belongs to a built-in contract; declare a record of your own");
+            }
+        }
     }
 
     private static void requireAsDeclared(ContractCode declared, ContractCode actual) {

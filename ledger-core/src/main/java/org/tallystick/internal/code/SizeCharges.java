@@ -1,5 +1,7 @@
 package org.tallystick.internal.code;
 
+import org.tallystick.internal.brake.Sizes;
+import org.tallystick.internal.brake.Brake;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

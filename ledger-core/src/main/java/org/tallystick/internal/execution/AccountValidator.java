@@ -50,8 +50,12 @@ public final class AccountValidator {
         /** The block has used all the resources it may. */
         record BlockFull(String message) implements Violation {}
 
-        /** It has no outcome here: it met an Error, which other nodes need not meet, or is valid only if it succeeds. */
-        record ContractError(String message) implements Violation {}
+        /**
+         * It has no outcome here: it met an Error, which other nodes need not meet, or is valid only if it succeeds.
+         *
+         * @param isStop whether the Error is a stop by the brake
+         */
+        record ContractError(String message, boolean isStop) implements Violation {}
 
         /** Its sender may not write. */
         record NotAdmitted(String message) implements Violation {}

@@ -2,6 +2,7 @@ package org.tallystick.internal.execution;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
@@ -23,7 +24,14 @@ public final class BuiltInContracts {
     private static final List<RecordContract> SHARED =
             List.of(ACCESS, ACCOUNTS, ATTACHMENTS, MEMBERS, new RegistryContract(), new TokenContract());
 
+    private static final List<Class<?>> SHARED_CLASSES = SHARED.stream().<Class<?>>map(Object::getClass).toList();
+
     private BuiltInContracts() {}
+
+    /** Whether a call of a contract runs only code of the library, and so needs no brake. */
+    public static boolean runsOnlyOwnCode(Contract<?> contract) {
+        return SHARED_CLASSES.contains(contract.getClass());
+    }
 
     /** Those that a ledger can list, with the governance contract that knows its engine; so all but {@code batch}. */
     public static List<RecordContract> with(GovernanceContract governance) {

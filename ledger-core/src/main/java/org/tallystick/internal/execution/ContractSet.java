@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Statement;
@@ -19,11 +21,15 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 
-/** The contracts that execute a block, each in one version. Immutable. */
+/**
+ * The contracts that execute a block, each in one version. Immutable.
+ *
+ * @param byQueryName those that have a query, by the binary name of its class
+ */
 public record ContractSet(
-        Map<ContractId, Contract<?>> byId, Map<Class<?>, RecordContract> byRecord, SignatureVerifier verifier) {
+        Map<ContractId, Contract<?>> byId, Map<Class<?>, RecordContract> byRecord, Map<String, List<RecordContract>> byQueryName, SignatureVerifier verifier) {
     /** Without contracts. */
-    public static final ContractSet NONE = new ContractSet(Map.of(), Map.of(), (key, message, signature) -> false);
+    public static final ContractSet NONE = new ContractSet(Map.of(), Map.of(), Map.of(), (key, message, signature) -> false);
 
     private static final int MAX_TEXT = 200;
 
@@ -38,6 +44,7 @@ public record ContractSet(
         return new ContractSet(
                 all.stream().collect(Collectors.toUnmodifiableMap(Contract::id, contract -> contract)),
                 byRecord(all),
+                byQueryName(all),
                 verifier);
     }
 
@@ -50,6 +57,20 @@ public record ContractSet(
         }
         all.add(BuiltInContracts.BATCH);
         return all;
+    }
+
+    private static Map<String, List<RecordContract>> byQueryName(List<? extends Contract<?>> contracts) {
+        Map<String, List<RecordContract>> byName = new HashMap<>();
+        for (Contract<?> contract : contracts) {
+            contract.asRecords().ifPresent(records -> records.codec().types().stream()
+                    .filter(Query.class::isAssignableFrom)
+                    .forEach(type -> byName.merge(type.getName(), List.of(records), ContractSet::concat)));
+        }
+        return Map.copyOf(byName);
+    }
+
+    private static List<RecordContract> concat(List<RecordContract> first, List<RecordContract> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /** Of several versions with a record the last one counts. */
@@ -73,16 +94,21 @@ public record ContractSet(
     }
 
     /**
-     * The contract that a call, query or event belongs to.
+     * The contract that a call, query or event belongs to. A query may also be another contract's copy of the class.
      *
-     * @throws IllegalArgumentException when the ledger lists none
+     * @throws IllegalArgumentException when the ledger lists none, or several for a copy
      */
     public RecordContract of(Class<?> type) {
         RecordContract contract = byRecord.get(type);
-        if (contract == null) {
-            throw new IllegalArgumentException("the ledger lists no contract with " + type.getName());
+        if (contract != null) {
+            return contract;
         }
-        return contract;
+        List<RecordContract> namesakes = byQueryName.getOrDefault(type.getName(), List.of());
+        if (namesakes.size() != 1) {
+            throw new IllegalArgumentException("the ledger lists "
+                    + (namesakes.isEmpty() ? "no contract" : "several contracts") + " with " + type.getName());
+        }
+        return namesakes.get(0);
     }
 
     /** The contract with an id, or empty when the ledger lists none. */

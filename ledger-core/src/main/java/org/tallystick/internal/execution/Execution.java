@@ -19,6 +19,8 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.state.HashedKey;
@@ -57,6 +59,9 @@ public final class Execution {
 
     static final int MIN_CHANGED_BYTES = 4 << 20;
 
+    /** The steps of contracts in a block are bounded by about this multiple of those of a transaction. */
+    private static final int BLOCK_STEPS_FACTOR = 4;
+
     private static final int COST_OF_A_RECEIPT = 128;
 
     private final ContractSet contracts;
@@ -70,11 +75,23 @@ public final class Execution {
     private StateKeys.Hasher keys = new StateKeys.Hasher();
     private final long blockLimit;
     private final long mostChangedBytes;
+    private final BrakeLimits limits;
+    private final long stepLimit;
+    private long steps;
     private long used;
     private long receiptBytes;
     private long changedBytes;
 
+    /** For a block of this node's own. */
     public Execution(ContractSet contracts, BlockState parent, long timestamp) {
+        this(contracts, parent, timestamp, BrakeLimits.LEADER);
+    }
+
+    /** @param limits of each transaction; those of the block follow from them */
+    public Execution(ContractSet contracts, BlockState parent, long timestamp, BrakeLimits limits) {
+        this.limits = limits;
+        // The last transaction may still take all its steps.
+        this.stepLimit = limits.equals(BrakeLimits.NONE) ? Long.MAX_VALUE : (BLOCK_STEPS_FACTOR - 1) * limits.steps();
         Parameters parameters = parent.epochInfo().config().parameters();
         this.contracts = contracts;
         this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
@@ -95,6 +112,11 @@ public final class Execution {
      * @throws org.tallystick.spi.storage.StorageException when the state cannot be read
      */
     public Optional<AccountValidator.Violation> add(EncodedTransaction transaction) {
+        return add(transaction, limits);
+    }
+
+    /** The same under lower limits than those of the block's other transactions. */
+    public Optional<AccountValidator.Violation> add(EncodedTransaction transaction, BrakeLimits own) {
         if (parent.epochInfo().isEnding()) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
                     "the epoch ends with block " + parent.epochInfo().boundary() + "; until then blocks are empty"));
@@ -102,6 +124,10 @@ public final class Execution {
         if (used >= blockLimit) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
                     "the block has used " + used + " resource units; its limit is " + blockLimit));
+        }
+        if (steps >= stepLimit) {
+            return Optional.of(new AccountValidator.Violation.BlockFull(
+                    "the contracts have taken " + steps + " steps in the block; it takes no more after " + stepLimit));
         }
         if (receiptBytes >= MAX_RECEIPT_BYTES || changedBytes >= mostChangedBytes) {
             return Optional.of(new AccountValidator.Violation.BlockFull("the block has " + receiptBytes
@@ -117,22 +143,22 @@ public final class Execution {
         Optional<String> shortfall = bill.shortfall(body, transaction.size());
         return shortfall.isPresent()
                 ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
-                : execute(transaction, bill);
+                : execute(transaction, bill, new Brake(own));
     }
 
-    private Optional<AccountValidator.Violation> execute(EncodedTransaction transaction, Bill bill) {
+    private Optional<AccountValidator.Violation> execute(EncodedTransaction transaction, Bill bill, Brake brake) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
         ContractCallContext call =
                 new ContractCallContext(contracts, transaction.id(), body, parent, timestamp, own, meter, keys);
-        Outcome outcome = outcome(transaction.transaction(), call, meter);
+        Outcome outcome = outcome(transaction.transaction(), call, meter, brake);
         Throwable error = call.error();
         if (error != null) {
             keys = new StateKeys.Hasher(); // it may have come in the middle of a hash
             logFailure(body, transaction.id(), error);
             return Optional.of(new AccountValidator.Violation.ContractError(
-                    "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node"));
+                    "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node", brake.stop().isPresent()));
         }
         long growth = 0;
         if (outcome instanceof Outcome.Succeeded && !bill.quotas().isEmpty()) {
@@ -141,7 +167,7 @@ public final class Execution {
         }
         if (!(outcome instanceof Outcome.Succeeded) && rules.mustSucceed(body, block)) {
             return Optional.of(new AccountValidator.Violation.ContractError(
-                    "this call is valid only if it succeeds, but it ends with " + outcome));
+                    "this call is valid only if it succeeds, but it ends with " + outcome, false));
         }
         block.put(
                 HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys),
@@ -152,6 +178,7 @@ public final class Execution {
             block.merge(own);
         }
         changedBytes += written;
+        steps += brake.steps();
         List<ContractEvent> events = succeeded ? call.events() : List.of();
         Receipt receipt = new Receipt(transaction.id(), height, receipts.size(), outcome, meter.used(), events);
         receipts.add(receipt);
@@ -171,6 +198,16 @@ public final class Execution {
         return Optional.empty();
     }
 
+    /** The steps that the contracts have taken in the block so far, as this node counts. */
+    public long stepsUsed() {
+        return steps;
+    }
+
+    /** The steps after which the block takes no further transaction. */
+    public long stepLimit() {
+        return stepLimit;
+    }
+
     /** The resource units that the block has used so far. */
     public long unitsUsed() {
         return used;
@@ -182,7 +219,7 @@ public final class Execution {
     }
 
     /**
-     * What the governors' calls would change in the block after one. Throws what the contracts throw.
+     * What the governors' calls would change in the block after one. Throws what the contracts and the brake throw.
      *
      * @param state that after the block, which does not change meanwhile
      */
@@ -197,10 +234,12 @@ public final class Execution {
         StateOverlay own = new StateOverlay(state);
         ResourceMeter meter =
                 new ResourceMeter(block.epochInfo().config().parameters().maxResourceLimit());
-        new ContractCallContext(
-                        contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher())
-                .callAll(calls);
-        return own.changes();
+        ContractCallContext context = new ContractCallContext(
+                contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher());
+        return Brake.forQuery().run(() -> {
+            context.callAll(calls);
+            return own.changes();
+        });
     }
 
     private static long sizeOf(Receipt receipt) {
@@ -216,7 +255,7 @@ public final class Execution {
         return size;
     }
 
-    private Outcome outcome(SignedTransaction signed, ContractCallContext call, ResourceMeter meter) {
+    private Outcome outcome(SignedTransaction signed, ContractCallContext call, ResourceMeter meter, Brake brake) {
         Transaction body = signed.body();
         Optional<Contract<?>> contract = contracts.find(body.contract());
         if (contract.isEmpty()) {
@@ -230,7 +269,10 @@ public final class Execution {
                     meter.verification(0);
                 }
             }
-            outcome = new Outcome.Succeeded(ContractSet.run(contract.get(), body.call(), call));
+            outcome = new Outcome.Succeeded(
+                    BuiltInContracts.runsOnlyOwnCode(contract.get())
+                            ? ContractSet.run(contract.get(), body.call(), call)
+                            : brake.run(() -> ContractSet.run(contract.get(), body.call(), call)));
         } catch (ContractRevert rejection) {
             outcome = reverted(body.contract(), rejection);
         } catch (ResourceMeter.Exhausted e) {

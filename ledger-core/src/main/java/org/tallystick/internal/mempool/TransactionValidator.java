@@ -12,7 +12,10 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -65,11 +68,12 @@ public final class TransactionValidator {
                     Reason.TOO_LARGE,
                     "the transaction has " + transaction.bytes().size() + " bytes, at most " + most);
         }
-        Optional<Rejection> rejection = checkCall(body.contract(), body.call());
+        Brake brake = new Brake(BrakeLimits.toDecode(body.call().size())); // one for all calls of a batch
+        Optional<Rejection> rejection = checkCall(body.contract(), body.call(), brake);
         List<BatchContract.Part> parts = rejection.isEmpty() ? BatchContract.partsOf(body) : List.of();
         for (int i = 0; i < parts.size(); i++) {
             rejection = checkCall(
-                    new ContractId(parts.get(i).contract()), parts.get(i).call());
+                    new ContractId(parts.get(i).contract()), parts.get(i).call(), brake);
             if (rejection.isPresent()) {
                 return reject(
                         rejection.get().reason(),
@@ -79,13 +83,13 @@ public final class TransactionValidator {
         return rejection;
     }
 
-    private Optional<Rejection> checkCall(ContractId id, Bytes call) {
+    private Optional<Rejection> checkCall(ContractId id, Bytes call, Brake brake) {
         Optional<Contract<?>> contract = contracts.get().find(id);
         if (contract.isEmpty()) {
             return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + id);
         }
         try {
-            contract.get().decode(call);
+            decode(contract.get(), call, brake);
         } catch (ContractRevert e) {
             return reject(
                     Reason.BAD_CALL,
@@ -95,6 +99,14 @@ public final class TransactionValidator {
             return reject(Reason.BAD_CALL, "contract " + id + " failed to read the call: " + ContractSet.describe(e));
         }
         return Optional.empty();
+    }
+
+    private static void decode(Contract<?> contract, Bytes call, Brake brake) throws ContractRevert {
+        if (BuiltInContracts.runsOnlyOwnCode(contract)) {
+            contract.decode(call);
+        } else {
+            brake.run(() -> contract.decode(call));
+        }
     }
 
     /** Whether it is for this chain and small enough to stand in a block under some settings. */

@@ -20,6 +20,7 @@ import org.tallystick.internal.block.BlockValidator;
 import org.tallystick.internal.block.CertifiedBlockImporter;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
+import org.tallystick.internal.block.Probation;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.SnapshotStage;
@@ -230,7 +231,7 @@ public final class NodeFactory {
                 new BlockValidator(chainId, contracts, validator),
                 validator,
                 new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
-                new BlockBuilder(chainId, contracts, mempool, admission::leaveOut, self, keys, runtime::nanoTime),
+                new BlockBuilder(chainId, contracts, mempool, admission::leaveOut, self, keys, runtime::nanoTime, new Probation()),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
                 owner.meters().execution);

@@ -28,6 +28,8 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.ProofMaker;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.ContractSet;
@@ -190,7 +192,7 @@ public final class QueryService {
         }
         StateReader own = new ContractStateReader(all, id, state::get).askedBy(reader);
         try {
-            return new QueryResult.Answer(contract.query(request, own), at);
+            return new QueryResult.Answer(Brake.forQuery().run(() -> contract.query(request, own)), at);
         } catch (ContractRevert e) {
             return new QueryResult.Reverted(
                     e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values())));
@@ -198,6 +200,8 @@ public final class QueryService {
             return new QueryResult.Reverted(
                     "out-of-resources",
                     "a query may use " + ContractStateReader.QUERY_LIMIT + " resource units; ask for less at once");
+        } catch (BrakeError e) {
+            return new QueryResult.Reverted("out-of-resources", "the query ends with " + ContractSet.describe(e));
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {

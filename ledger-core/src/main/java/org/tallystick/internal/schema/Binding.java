@@ -2,6 +2,7 @@ package org.tallystick.internal.schema;
 
 import java.lang.invoke.MethodHandle;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
@@ -30,6 +31,9 @@ public interface Binding {
      */
     ValueCodec<Object> codec(RecordType type, String what, Supplier<ValueCodec<Object>> make);
 
-    /** The name of a record's type. */
-    String nameOf(Object value);
+    /**
+     * Tells the name of a record's type, for one of some types. It refers to no other classes than theirs: a codec that is
+     * kept for a record of the library must not keep the contract alive that used it first.
+     */
+    Function<Object, String> namesOf(List<RecordType> types);
 }

@@ -5,6 +5,7 @@ import static java.lang.invoke.MethodType.methodType;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
@@ -56,7 +57,11 @@ final class GenericBinding implements Binding {
     }
 
     @Override
-    public String nameOf(Object value) {
+    public Function<Object, String> namesOf(List<RecordType> types) {
+        return GenericBinding::nameOf;
+    }
+
+    private static String nameOf(Object value) {
         return value instanceof RecordValue record
                 ? record.type().name()
                 : value.getClass().getName();

@@ -2,6 +2,7 @@ package org.tallystick.internal.schema;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -11,7 +12,7 @@ import org.tallystick.schema.RecordType;
 
 /** Writes the name of a record before its fields. */
 final class VariantCodec implements ValueCodec<Object> {
-    private final Binding binding;
+    private final Function<Object, String> names;
     private final String what;
     private final List<Option> options = new ArrayList<>();
     private final int expectedSize;
@@ -19,7 +20,7 @@ final class VariantCodec implements ValueCodec<Object> {
     private record Option(String name, Bytes encodedName, ValueCodec<Object> fields) {}
 
     VariantCodec(CodecBuilder builder, Binding binding, FieldType.Variant type, String what) {
-        this.binding = binding;
+        this.names = binding.namesOf(type.options());
         this.what = what;
         this.expectedSize = CodecBuilder.expectedSize(type);
         for (RecordType record : type.options()) {
@@ -30,7 +31,7 @@ final class VariantCodec implements ValueCodec<Object> {
 
     @Override
     public void write(Object value, CanonicalWriter out) {
-        String name = value == null ? "null" : binding.nameOf(value);
+        String name = value == null ? "null" : names.apply(value);
         for (Option option : options) {
             if (option.name().equals(name)) {
                 out.raw(option.encodedName());

@@ -18,7 +18,7 @@ import org.tallystick.testkit.MockSigner;
 
 /** The order in which payers get into a block. A letter stands for a transaction of a payer. */
 class BlockSharesTest {
-    private static final Resources LIMIT = new Resources(128, 1_000_000, 128, 1_000_000);
+    private static final Resources LIMIT = new Resources(128, 1_000_000, 128, 1_000_000, 1_000_000);
     private static final double ANY_LEAD = Double.POSITIVE_INFINITY;
 
     /** Each of them uses as many resource units as its limit says. */
@@ -39,7 +39,7 @@ class BlockSharesTest {
         for (EncodedTransaction next = shares.next(); next != null; next = shares.next()) {
             Transaction body = next.transaction().body();
             order.append(body.call().toUtf8());
-            shares.charge(new Resources(1, 1, body.resourceLimit(), 0));
+            shares.charge(new Resources(1, 1, body.resourceLimit(), 0, 0));
         }
         return order.toString();
     }

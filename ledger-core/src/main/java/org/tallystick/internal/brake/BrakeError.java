@@ -1,10 +1,13 @@
-package org.tallystick.internal.code;
+package org.tallystick.internal.brake;
 
 /**
  * Stops the code of a contract at a limit of the {@link Brake}. An Error, since another node may count differently: it is
  * never the outcome of a transaction. Its stack trace is text only, so it keeps no class loader alive.
  */
 public final class BrakeError extends Error {
+    /** How the name of a class loader of contracts begins. */
+    public static final String LOADER_PREFIX = "contract ";
+
     private static final long serialVersionUID = 1L;
 
     private BrakeError(String message, StackTraceElement[] trace) {
@@ -16,7 +19,7 @@ public final class BrakeError extends Error {
     static BrakeError here(String reason) {
         StackTraceElement[] trace = new Throwable().getStackTrace();
         for (StackTraceElement frame : trace) {
-            if (CodeLoader.hasDefined(frame)) {
+            if (String.valueOf(frame.getClassLoaderName()).startsWith(LOADER_PREFIX)) {
                 return new BrakeError(reason + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")", trace);
             }
         }

@@ -1,4 +1,4 @@
-package org.tallystick.internal.code;
+package org.tallystick.internal.brake;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.Optional;
  * Loaded code runs only inside {@link #run}, and throws anywhere else. Once stopped, every further step throws again.
  *
  * <p>One brake serves one transaction or query, with all contracts that it reaches. For one thread. The methods from
- * {@link #enter} on are called by the instructions that {@link MethodInstrumenter} adds.
+ * {@link #enter} on are called by the instructions that the loader adds.
  */
 public final class Brake {
     /** Allocating, copying or comparing this many bytes is one step. */
@@ -63,6 +63,19 @@ public final class Brake {
             } else {
                 CURRENT.set(outer);
             }
+        }
+    }
+
+    /**
+     * Charges the brake of this thread, if it has one, for what the core allocates. A contract can have it encode a list that
+     * holds the same large value thousands of times.
+     */
+    public static void allocateIfEngaged(long bytes) {
+        Brake brake = CURRENT.get();
+        if (brake == null) {
+            CURRENT.remove();
+        } else {
+            brake.allocate(bytes);
         }
     }
 

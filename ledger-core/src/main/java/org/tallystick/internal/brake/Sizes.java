@@ -1,4 +1,4 @@
-package org.tallystick.internal.code;
+package org.tallystick.internal.brake;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -16,10 +16,15 @@ import org.tallystick.model.Bytes;
  * Estimates the bytes of values that a contract hands to the JDK or the core. Runs no code of a contract: its own objects
  * count as small, since their methods are counted when they run.
  */
-final class Sizes {
-    static final int HEADER = 16;
-    static final int ELEMENT = 8;
-    static final int BOXED_ELEMENT = HEADER + ELEMENT;
+public final class Sizes {
+    /** The bytes of an object without its fields. */
+    public static final int HEADER = 16;
+
+    /** The bytes of a field or an element. */
+    public static final int ELEMENT = 8;
+
+    /** The bytes of a number in a list. */
+    public static final int BOXED_ELEMENT = HEADER + ELEMENT;
 
     /** The accessors of those fields of a record of the core that hold objects. */
     private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
@@ -71,8 +76,7 @@ final class Sizes {
     private static boolean isSmall(Object value) {
         return value instanceof AccountId
                 || value instanceof Amount
-                || value instanceof Number
-                || (value.getClass().getClassLoader() instanceof CodeLoader && !value.getClass().isArray());
+                || value instanceof Number;
     }
 
     private static Collection<?> partsOf(Object value) {
@@ -86,7 +90,7 @@ final class Sizes {
             return Arrays.asList(entry.getKey(), entry.getValue());
         } else if (value instanceof Object[] items) {
             return Arrays.asList(items);
-        } else if (value instanceof Record && ClassNames.isOfCore(value.getClass().getName())) {
+        } else if (value instanceof Record && value.getClass().getClassLoader() == Sizes.class.getClassLoader()) {
             return fieldsOf(value);
         }
         return List.of();

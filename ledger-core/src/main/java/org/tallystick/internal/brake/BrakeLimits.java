@@ -1,4 +1,4 @@
-package org.tallystick.internal.code;
+package org.tallystick.internal.brake;
 
 /**
  * What the code of contracts may use within one scope of the {@link Brake}. JDKs call back differently often, so nodes may
