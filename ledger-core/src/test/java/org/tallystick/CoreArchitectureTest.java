@@ -97,7 +97,8 @@ class CoreArchitectureTest extends ArchitectureContract {
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
         String published =
-                "model internal.files codec crypto schema contract spi proof api internal.brake internal.index internal." + name;
+                "model internal.files codec crypto schema contract spi proof api internal.brake internal.index internal."
+                        + name;
         String parts = below.isEmpty() ? "" : " internal." + below.replace(" ", " internal.");
         packageDependsOnlyOnThoseBelowIt("internal." + name, published + parts);
     }

@@ -215,7 +215,9 @@ public final class ContractCodec {
 
         /** Encoded settings for people, in one line. Makes no instance of the record. */
         public String inWords(Bytes encoded) throws MalformedException {
-            return ValueCodec.of(type, Binding.GENERIC, type.name()).decode(encoded).toString();
+            return ValueCodec.of(type, Binding.GENERIC, type.name())
+                    .decode(encoded)
+                    .toString();
         }
 
         /** The bytes of settings that are given as a JSON object with a member for each field. */

@@ -52,8 +52,9 @@ final class CopiedRecord {
         Operation original = original(callee, copy.type.name());
         if (original != copy.lastAgreed) {
             if (!agree(copy.type, original.type()) || !agree(copy.answerType, original.answer())) {
-                throw new IllegalArgumentException("the query " + copy.type.name() + " or its answer has another form in"
-                        + " version " + callee.version() + " of " + callee.id() + "; compile against that version");
+                throw new IllegalArgumentException(
+                        "the query " + copy.type.name() + " or its answer has another form in" + " version "
+                                + callee.version() + " of " + callee.id() + "; compile against that version");
             }
             copy.lastAgreed = original;
         }
@@ -62,8 +63,10 @@ final class CopiedRecord {
             Bytes answer = callee.codec().encodeAnswer(own, callee.answer(own, state));
             return (R) copy.answers.decode(answer);
         } catch (MalformedException e) {
-            throw new IllegalArgumentException("version " + callee.version() + " of " + callee.id()
-                    + " and its caller do not know the same values: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "version " + callee.version() + " of " + callee.id()
+                            + " and its caller do not know the same values: " + e.getMessage(),
+                    e);
         } catch (ContractRevert revert) {
             throw revert.withReason(revert.reason().flatMap(reason -> copyOf(reason, revert.values(), query)));
         }
@@ -81,7 +84,8 @@ final class CopiedRecord {
     /** The reason in the classes of the contract that asked; empty if that has no fitting copy, and so cannot look for it. */
     private static Optional<Reason> copyOf(Reason reason, Bytes values, Query<?> asked) {
         try {
-            Class<?> copy = Class.forName(reason.getClass().getName(), false, asked.getClass().getClassLoader());
+            Class<?> copy = Class.forName(
+                    reason.getClass().getName(), false, asked.getClass().getClassLoader());
             if (copy == reason.getClass()) {
                 return Optional.of(reason);
             }

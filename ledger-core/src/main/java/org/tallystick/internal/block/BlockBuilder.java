@@ -164,7 +164,12 @@ public record BlockBuilder(
                 picked.add(transaction);
                 bytes += transaction.size();
                 begun = true;
-                shares.charge(new Resources(1, transaction.size(), execution.unitsUsed() - unitsBefore, execution.stepsUsed() - stepsBefore, now - before));
+                shares.charge(new Resources(
+                        1,
+                        transaction.size(),
+                        execution.unitsUsed() - unitsBefore,
+                        execution.stepsUsed() - stepsBefore,
+                        now - before));
             } else if (violation instanceof Violation.BlockFull) {
                 break;
             } else if (!(violation instanceof Violation.SequenceUsed)) { // that one stands in a block not yet final

@@ -18,7 +18,11 @@ final class BlockShares {
 
         Resources plus(Resources more) {
             return new Resources(
-                    transactions + more.transactions, bytes + more.bytes, units + more.units, steps + more.steps, nanos + more.nanos);
+                    transactions + more.transactions,
+                    bytes + more.bytes,
+                    units + more.units,
+                    steps + more.steps,
+                    nanos + more.nanos);
         }
 
         double largestPartOf(Resources limit) {

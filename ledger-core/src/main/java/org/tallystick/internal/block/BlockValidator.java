@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
@@ -151,12 +151,17 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
      *
      * @param certified whether a quorum has executed it; then the brake has no limits, whatever this node would count
      */
-    public Verdict execute(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
+    public Verdict execute(
+            ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
         BlockHeader header = block.header();
         if (!parent.history().root().equals(header.historyRoot())) {
             return new Verdict.Bad("the history root is not that of the parent's chain");
         }
-        Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp(), certified ? BrakeLimits.NONE : BrakeLimits.VOTER);
+        Execution execution = new Execution(
+                contracts.executing(parent),
+                parent,
+                header.timestamp(),
+                certified ? BrakeLimits.NONE : BrakeLimits.VOTER);
         for (EncodedTransaction transaction : transactions) {
             Optional<AccountValidator.Violation> violation = execution.add(transaction);
             if (violation.isPresent() && violation.get() instanceof AccountValidator.Violation.ContractError error) {

@@ -185,7 +185,9 @@ public final class Brake {
     /** The bytes of the numbers from one to another, should they be collected. */
     public static long rangeSize(long first, long last) {
         long count = last - first;
-        return last <= first ? 0 : Sizes.BOXED_ELEMENT * (count < 0 ? Integer.MAX_VALUE : Math.min(count, Integer.MAX_VALUE));
+        return last <= first
+                ? 0
+                : Sizes.BOXED_ELEMENT * (count < 0 ? Integer.MAX_VALUE : Math.min(count, Integer.MAX_VALUE));
     }
 
     /** Stops where a value is nested so deeply that the JDK could run out of stack in it. */

@@ -74,9 +74,7 @@ public final class Sizes {
     }
 
     private static boolean isSmall(Object value) {
-        return value instanceof AccountId
-                || value instanceof Amount
-                || value instanceof Number;
+        return value instanceof AccountId || value instanceof Amount || value instanceof Number;
     }
 
     private static Collection<?> partsOf(Object value) {

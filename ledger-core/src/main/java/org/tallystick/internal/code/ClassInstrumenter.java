@@ -1,6 +1,5 @@
 package org.tallystick.internal.code;
 
-import org.tallystick.internal.brake.Brake;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.tallystick.internal.brake.Brake;
 import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.code.check.Members;
 import org.tallystick.model.Bytes;
@@ -116,7 +116,8 @@ final class ClassInstrumenter extends ClassVisitor {
      * @param factory the descriptor of the instruction that makes the lambda from what it captures
      */
     Handle counted(Handle target, String factory, int line) {
-        boolean isOwn = !target.getOwner().startsWith("[") && !ClassNames.isProvided(ClassNames.binary(target.getOwner()));
+        boolean isOwn =
+                !target.getOwner().startsWith("[") && !ClassNames.isProvided(ClassNames.binary(target.getOwner()));
         if (isOwn && charge(target.getOwner(), target.getName(), target.getDesc()) == Charge.NONE) {
             return target;
         }

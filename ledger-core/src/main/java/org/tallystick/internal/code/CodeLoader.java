@@ -1,11 +1,11 @@
 package org.tallystick.internal.code;
 
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
 import org.tallystick.internal.code.check.Members;
 import org.tallystick.model.ContractCode;
 
@@ -23,7 +23,8 @@ final class CodeLoader extends ClassLoader {
         this.code = code;
         Members members = new Members(code);
         code.classes()
-                .forEach((name, classFile) -> undefined.put(name, ClassInstrumenter.instrument(name, classFile, members)));
+                .forEach((name, classFile) ->
+                        undefined.put(name, ClassInstrumenter.instrument(name, classFile, members)));
         clearAssertionStatus(); // -ea is a setting of one host
         Brake.class.getModule().addExports(Brake.class.getPackageName(), getUnnamedModule());
     }
@@ -37,7 +38,8 @@ final class CodeLoader extends ClassLoader {
         List<Class<?>> classes = new ArrayList<>();
         for (String name : code.classes().keySet()) {
             Class<?> type = Class.forName(name, false, this);
-            var unused = type.getDeclaredConstructors(); // HotSpot links a class for this; others do when it is initialised
+            var unused =
+                    type.getDeclaredConstructors(); // HotSpot links a class for this; others do when it is initialised
             classes.add(type);
         }
         return classes;

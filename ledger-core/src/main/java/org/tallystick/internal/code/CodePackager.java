@@ -1,6 +1,5 @@
 package org.tallystick.internal.code;
 
-import org.tallystick.internal.brake.BrakeLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.contract.Contract;
+import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
@@ -59,11 +59,7 @@ public final class CodePackager {
     private static ContractCode pack(Contract<?> contract) {
         Class<?> type = contract.getClass();
         ContractCode draft = draft(type.getName(), ClassSource.of(type.getClassLoader()));
-        ContractConstructors constructors =
-                ContractConstructors.of(type, draft.classes().get(type.getName()));
-        if (constructors.withSettings().isPresent() && contract.settings().isEmpty()) {
-            throw LoadedCode.settingsNotKept(type.getName());
-        }
+        ContractConstructors.of(type, draft.classes().get(type.getName())).requireSettingsKept(contract);
         ContractCode code = LoadedCode.describe(contract, draft);
         LoadedCode.load(code, BrakeLimits.LEADER);
         return code;

@@ -51,6 +51,19 @@ record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor
                 new ContractCodec.SettingsCodec(constructor.getParameterTypes()[0].asSubclass(Record.class)));
     }
 
+    /** Refuses a contract that takes settings, and does not tell which it was given. */
+    void requireSettingsKept(Contract<?> contract) {
+        if (withSettings.isPresent() && contract.settings().isEmpty()) {
+            throw settingsNotKept(withSettings.get());
+        }
+    }
+
+    static InvalidCodeException settingsNotKept(Constructor<?> constructor) {
+        return new InvalidCodeException(
+                constructor.getName(),
+                "its constructor must pass its settings on unchanged: super(id, version, settings)");
+    }
+
     /** Whether the last thing that the constructor without parameters calls is another constructor of its class. */
     private static boolean onlyDelegates(Bytes classFile) {
         ClassReader reader = new ClassReader(classFile.toArray());

@@ -1,8 +1,5 @@
 package org.tallystick.internal.code;
 
-import org.tallystick.internal.brake.BrakeLimits;
-import org.tallystick.internal.brake.BrakeError;
-import org.tallystick.internal.brake.Brake;
 import java.lang.annotation.AnnotationFormatError;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -15,6 +12,9 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.code.check.CodeCheck;
 import org.tallystick.internal.code.check.FrozenCheck;
 import org.tallystick.model.Bytes;
@@ -124,7 +124,9 @@ public final class LoadedCode {
                     .plain()
                     .orElseThrow(() -> new IllegalArgumentException("it needs settings, with the fields "
                             + constructors.settingsCodec().orElseThrow().fieldNames()));
-            return describe(instantiate(plain, classes), draft);
+            Contract<?> contract = instantiate(plain, classes);
+            constructors.requireSettingsKept(contract);
+            return describe(contract, draft);
         });
     }
 
@@ -158,7 +160,12 @@ public final class LoadedCode {
             });
         } catch (InvalidCodeException e) {
             throw e;
-        } catch (Exception | BrakeError | LinkageError | AssertionError | AnnotationFormatError | StackOverflowError e) {
+        } catch (Exception
+                | BrakeError
+                | LinkageError
+                | AssertionError
+                | AnnotationFormatError
+                | StackOverflowError e) {
             throw new InvalidCodeException(code.mainClass(), inWords(e));
         }
     }
@@ -190,14 +197,10 @@ public final class LoadedCode {
                         .filter(kept -> kept.getClass() == given.getClass())
                         .isEmpty()
                 || !encodedSettings(contract).equals(settings)) {
-            throw settingsNotKept(contract.id().name());
+            throw ContractConstructors.settingsNotKept(
+                    constructors.withSettings().orElseThrow());
         }
         return contract;
-    }
-
-    static InvalidCodeException settingsNotKept(String subject) {
-        return new InvalidCodeException(
-                subject, "its constructor must pass its settings on unchanged: super(id, version, settings)");
     }
 
     private static Contract<?> instantiate(Constructor<?> constructor, List<Class<?>> classes, Object... arguments)

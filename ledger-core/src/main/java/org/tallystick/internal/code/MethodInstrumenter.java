@@ -1,7 +1,5 @@
 package org.tallystick.internal.code;
 
-import org.tallystick.internal.brake.Sizes;
-import org.tallystick.internal.brake.Brake;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -12,6 +10,8 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.Sizes;
 
 /**
  * Puts one method under the {@link Brake}. It needs expanded frames.
@@ -49,7 +49,7 @@ final class MethodInstrumenter extends StepCounter {
     private Label lastLabel;
     private int line;
 
-    private record Frame(Object[] locals, Object[] stack) {}
+    private record Frame(List<Object> locals, List<Object> stack) {}
 
     /** @param whole has seen the whole method */
     MethodInstrumenter(ClassInstrumenter owner, MethodVisitor out, StepCounter whole, String name, String descriptor) {
@@ -125,7 +125,7 @@ final class MethodInstrumenter extends StepCounter {
         }
         all.add(SizeCharges.BRAKE);
         all.add(Opcodes.INTEGER);
-        Frame frame = new Frame(all.toArray(), Arrays.copyOf(stack, stackCount));
+        Frame frame = new Frame(all, Arrays.asList(Arrays.copyOf(stack, stackCount)));
         if (entriesOfHandlers.containsKey(lastLabel)) {
             framesOfHandlers.putIfAbsent(lastLabel, frame);
         }
@@ -133,7 +133,9 @@ final class MethodInstrumenter extends StepCounter {
     }
 
     private void write(Frame frame) {
-        mv.visitFrame(Opcodes.F_NEW, frame.locals().length, frame.locals(), frame.stack().length, frame.stack());
+        Object[] locals = frame.locals().toArray();
+        Object[] stack = frame.stack().toArray();
+        mv.visitFrame(Opcodes.F_NEW, locals.length, locals, stack.length, stack);
     }
 
     @Override

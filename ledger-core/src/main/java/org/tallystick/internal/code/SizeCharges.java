@@ -1,7 +1,5 @@
 package org.tallystick.internal.code;
 
-import org.tallystick.internal.brake.Sizes;
-import org.tallystick.internal.brake.Brake;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +8,8 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.Sizes;
 import org.tallystick.internal.code.check.Charge;
 
 /**

@@ -24,7 +24,8 @@ public final class BuiltInContracts {
     private static final List<RecordContract> SHARED =
             List.of(ACCESS, ACCOUNTS, ATTACHMENTS, MEMBERS, new RegistryContract(), new TokenContract());
 
-    private static final List<Class<?>> SHARED_CLASSES = SHARED.stream().<Class<?>>map(Object::getClass).toList();
+    private static final List<Class<?>> SHARED_CLASSES =
+            SHARED.stream().<Class<?>>map(Object::getClass).toList();
 
     private BuiltInContracts() {}
 

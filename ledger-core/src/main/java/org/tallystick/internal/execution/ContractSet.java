@@ -27,9 +27,13 @@ import org.tallystick.model.SafeText;
  * @param byQueryName those that have a query, by the binary name of its class
  */
 public record ContractSet(
-        Map<ContractId, Contract<?>> byId, Map<Class<?>, RecordContract> byRecord, Map<String, List<RecordContract>> byQueryName, SignatureVerifier verifier) {
+        Map<ContractId, Contract<?>> byId,
+        Map<Class<?>, RecordContract> byRecord,
+        Map<String, List<RecordContract>> byQueryName,
+        SignatureVerifier verifier) {
     /** Without contracts. */
-    public static final ContractSet NONE = new ContractSet(Map.of(), Map.of(), Map.of(), (key, message, signature) -> false);
+    public static final ContractSet NONE =
+            new ContractSet(Map.of(), Map.of(), Map.of(), (key, message, signature) -> false);
 
     private static final int MAX_TEXT = 200;
 
@@ -62,9 +66,10 @@ public record ContractSet(
     private static Map<String, List<RecordContract>> byQueryName(List<? extends Contract<?>> contracts) {
         Map<String, List<RecordContract>> byName = new HashMap<>();
         for (Contract<?> contract : contracts) {
-            contract.asRecords().ifPresent(records -> records.codec().types().stream()
-                    .filter(Query.class::isAssignableFrom)
-                    .forEach(type -> byName.merge(type.getName(), List.of(records), ContractSet::concat)));
+            contract.asRecords()
+                    .ifPresent(records -> records.codec().types().stream()
+                            .filter(Query.class::isAssignableFrom)
+                            .forEach(type -> byName.merge(type.getName(), List.of(records), ContractSet::concat)));
         }
         return Map.copyOf(byName);
     }

@@ -158,7 +158,8 @@ public final class Execution {
             keys = new StateKeys.Hasher(); // it may have come in the middle of a hash
             logFailure(body, transaction.id(), error);
             return Optional.of(new AccountValidator.Violation.ContractError(
-                    "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node", brake.stop().isPresent()));
+                    "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node",
+                    brake.stop().isPresent()));
         }
         long growth = 0;
         if (outcome instanceof Outcome.Succeeded && !bill.quotas().isEmpty()) {

@@ -231,7 +231,15 @@ public final class NodeFactory {
                 new BlockValidator(chainId, contracts, validator),
                 validator,
                 new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
-                new BlockBuilder(chainId, contracts, mempool, admission::leaveOut, self, keys, runtime::nanoTime, new Probation()),
+                new BlockBuilder(
+                        chainId,
+                        contracts,
+                        mempool,
+                        admission::leaveOut,
+                        self,
+                        keys,
+                        runtime::nanoTime,
+                        new Probation()),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
                 owner.meters().execution);

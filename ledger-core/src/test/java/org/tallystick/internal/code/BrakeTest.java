@@ -1,0 +1,111 @@
+package org.tallystick.internal.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.model.Bytes;
+import org.tallystick.samples.Hazards;
+import org.tallystick.samples.Hazards.Hazard;
+
+/** Loaded code ends, whatever it does. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class BrakeTest {
+    private static final Hazards OWN = new Hazards();
+    private static final Contract<?> LOADED = LoadedCode.load(CodePackager.of(OWN));
+
+    private static Bytes ask(Hazard hazard) throws ContractRevert {
+        return LOADED.query(OWN.codec().encode(new Hazards.Ask(hazard)), key -> Optional.empty());
+    }
+
+    private static Object decodeSlowly(long rounds) throws ContractRevert {
+        return LOADED.decode(slow(rounds));
+    }
+
+    private static Bytes slow(long rounds) {
+        return OWN.codec().encode(new Hazards.Slow(rounds));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LOOP, steps",
+        "LOOP_WITH_FINALLY_THAT_RETURNS, steps",
+        "LOOP_THAT_CATCHES, steps",
+        "LOOP_OVER_JDK_WORK, steps",
+        "LOOP_OVER_EQUAL_RECORDS, steps",
+        "RECURSION, calls",
+        "RECURSION_THROUGH_A_STREAM, calls",
+        "RECURSION_WITH_FINALLY, calls",
+        "LIST_THAT_HOLDS_ITSELF, calls",
+        "LIST_THAT_DOUBLES, steps",
+        "RANGE, bytes",
+        "HUGE_ARRAY, bytes",
+        "NESTED_ARRAYS, bytes",
+        "ARRAYS_BY_REFERENCE, bytes",
+        "CAPACITY_BY_REFERENCE, bytes",
+        "TEXT_THAT_DOUBLES, bytes",
+        "BUILDER_THAT_DOUBLES, bytes",
+        "COPIES, bytes",
+        "EXCEPTIONS, bytes",
+        "ENCODING, bytes",
+        "REASON, bytes"
+    })
+    void stopsAndNamesTheLimitAndTheLine(Hazard hazard, String limit) {
+        Brake brake = new Brake(new BrakeLimits(5_000_000, 8 << 20, BrakeLimits.VOTER.depth()));
+
+        assertThatExceptionOfType(BrakeError.class)
+                .isThrownBy(() -> brake.run(() -> ask(hazard)))
+                .withMessageMatching(
+                        "a stop by the brake: the code \\w+ more than [\\d,]+ " + limit + " \\(Hazards.java:\\d+\\)");
+    }
+
+    @Test
+    void aStopThatTheWorkSwallowsIsThrownAgain() {
+        Brake brake = Brake.forQuery();
+
+        assertThatExceptionOfType(BrakeError.class)
+                .isThrownBy(() -> brake.run(() -> catchThrowableOfType(BrakeError.class, () -> ask(Hazard.RECURSION))));
+        assertThatExceptionOfType(BrakeError.class).isThrownBy(() -> brake.run(() -> decodeSlowly(0)));
+    }
+
+    @Test
+    void loadedCodeDoesNotRunOutsideAScopeOrAfterOne() throws Exception {
+        Brake.forQuery().run(() -> decodeSlowly(0));
+
+        assertThatExceptionOfType(BrakeError.class)
+                .isThrownBy(() -> decodeSlowly(0))
+                .withMessageContaining("outside a transaction or query");
+    }
+
+    @Test
+    void aScopeInsideAnotherLeavesTheOuterOneInPlace() throws Exception {
+        Brake outer = Brake.forQuery();
+        outer.run(() -> {
+            Brake.forQuery().run(() -> decodeSlowly(1_000));
+            assertThat(outer.steps()).isZero();
+            return decodeSlowly(1_000);
+        });
+
+        assertThat(outer.steps()).isBetween(5_000L, 20_000L);
+    }
+
+    @Test
+    void returningGivesTheDepthBack() throws Exception {
+        Brake brake = Brake.forQuery();
+        for (int i = 0; i < 2 * BrakeLimits.LEADER.depth(); i++) {
+            brake.run(() -> decodeSlowly(1));
+        }
+
+        assertThat(brake.depth()).isZero();
+    }
+}
