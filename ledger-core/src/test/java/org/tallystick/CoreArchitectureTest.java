@@ -52,11 +52,11 @@ class CoreArchitectureTest extends ArchitectureContract {
         "internal.brake, model",
         "codec,    model crypto internal.brake",
         "schema,   model codec internal.brake",
-        "contract, model codec crypto schema",
+        "contract, model codec crypto schema internal.code", // a contract packages its own classes for a genesis
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus",
         "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
-                + " internal.repair internal.attachment",
+                + " internal.repair internal.attachment internal.code",
     })
     void packageDependsOnlyOnThoseBelowIt(String name, String below) {
         String[] allowed = packagesOf(name + " " + below);
@@ -93,7 +93,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "block,     state trie execution lifecycle chain mempool sync",
         "engine,    state execution lifecycle chain peers mempool sync block",
         "repair,    execution lifecycle chain sync",
-        "query,     state execution lifecycle chain mempool",
+        "query,     state execution lifecycle chain mempool code",
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
         String published =
@@ -155,12 +155,12 @@ class CoreArchitectureTest extends ArchitectureContract {
                         .that()
                         .resideInAPackage("org.tallystick.api..")
                         .and()
-                        .haveNameNotMatching("org\\.tallystick\\.api\\.Ledger(Builder|Stores)(\\$.*)?")
+                        .haveNameNotMatching("org\\.tallystick\\.api\\.Ledger(Builder|Governance|Stores)(\\$.*)?")
                         .should()
                         .dependOnClassesThat(resideInAPackage("org.tallystick.internal..")
                                 .and(not(resideInAnyPackage(packagesOf("codec internal.files")))))
                         .because(
-                                "the API is interfaces and values; only LedgerBuilder and LedgerStores use what is behind them"));
+                                "the API is interfaces and values; only LedgerBuilder, LedgerStores and the packaging in LedgerGovernance use what is behind them"));
     }
 
     @Test

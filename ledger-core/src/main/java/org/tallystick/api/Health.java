@@ -78,27 +78,47 @@ public sealed interface Health {
     record Notice(String suggestion) implements Warning {}
 
     /**
-     * A version of a contract or of the protocol that the governors have released and this node does not have. The node
-     * stops when the version comes into force.
+     * A version of a contract or of the protocol that the governors have released and this node will not run. The node stops
+     * executing blocks when the version comes into force, and goes on answering reads.
      *
      * @param name the contract's id, or {@link Release#PROTOCOL}
      * @param version its number
      * @param height of the first block that needs it, at the earliest
      * @param timeLeft until then, roughly, at the recent pace of blocks; empty while none come
-     * @param otherCode whether the node has a version of this number, with another fingerprint or schema
+     * @param code the hash of its code; empty for the protocol and a built-in contract
+     * @param problem why the code cannot be loaded here; empty if it was not tried
      */
-    record MissingVersion(String name, int version, long height, Optional<Duration> timeLeft, boolean otherCode)
+    record MissingVersion(
+            String name,
+            int version,
+            long height,
+            Optional<Duration> timeLeft,
+            Optional<Hash> code,
+            Optional<String> problem)
             implements Warning {
+        /** Whether only {@link LedgerGovernance#acceptCode} is missing. */
+        public boolean awaitsConsent() {
+            return code.isPresent() && problem.isEmpty();
+        }
+
         @Override
         public String suggestion() {
             String left = timeLeft.filter(time -> !time.isZero())
                     .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
                     .orElse("");
             return "Version " + version + " of " + name + " is needed "
-                    + (height == 0 ? "as soon as a quorum carries it" : "from block " + height + left) + ". "
-                    + (otherCode ? "This node has other code or labels under that number. " : "")
-                    + "Restart this node with "
-                    + (name.equals(Release.PROTOCOL) ? "a later Tallystick." : "the released version.");
+                    + (height == 0 ? "as soon as a quorum has announced it" : "from block " + height + left)
+                    + ". Without it this node executes no further block, and only answers reads. " + remedy();
+        }
+
+        private String remedy() {
+            if (awaitsConsent()) {
+                return "Its operator has not consented to the code " + code.orElseThrow()
+                        + ". Review it, then accept that hash (LedgerGovernance.acceptCode); no restart is needed.";
+            }
+            return problem.map(why -> "Its code " + code.orElseThrow() + " cannot be loaded here: " + why
+                            + ". Tell the governors; if other nodes run it, restart this one with their Tallystick.")
+                    .orElse("Restart this node with a later Tallystick.");
         }
     }
 
@@ -238,7 +258,10 @@ public sealed interface Health {
             }
         }
 
-        /** A block that is not final yet brings a version into force that this node lacks, and the others cannot do without it. */
+        /**
+         * The next block needs a version that this node does not run. The node answers reads. If the version only
+         * {@linkplain MissingVersion#awaitsConsent awaits consent}, the node catches up by itself once that is given.
+         */
         record VersionNeeded(MissingVersion missing) implements StallReport {
             @Override
             public String suggestion() {
@@ -383,7 +406,7 @@ public sealed interface Health {
             }
         }
 
-        /** A version is in force that this node does not have. It answers reads, and goes on when restarted with it. */
+        /** A version is in force that this Tallystick cannot run. The node answers reads, and needs a restart with another. */
         record VersionMissing(MissingVersion missing) implements Failure {
             @Override
             public String suggestion() {

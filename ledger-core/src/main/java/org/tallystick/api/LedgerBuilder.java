@@ -20,6 +20,7 @@ import org.tallystick.internal.attachment.HolderOptions;
 import org.tallystick.internal.attachment.HolderSetup;
 import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.lifecycle.HostEnvironment;
+import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
@@ -27,6 +28,7 @@ import org.tallystick.internal.runtime.OwnThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.internal.text.Names;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -53,6 +55,9 @@ public final class LedgerBuilder {
     private final Set<String> declaredLosses = new HashSet<>();
     private Duration auditInterval = Duration.ofDays(1);
     private Optional<Function<Ledger, AccountClient>> keeperAccount = Optional.empty();
+    private final Set<Hash> acceptedCode = new HashSet<>();
+    private boolean acceptsDecidedCode;
+    private Optional<AccountId> governor = Optional.empty();
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
@@ -108,10 +113,37 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Adds a contract of the application, or another version of one. The genesis and the governors' releases say which run.
-     * Built in are {@code access}, {@code accounts}, {@code attachments}, {@code governance}, {@code members}, {@code registry} and {@code token}. */
+    /**
+     * Adds the application's copy of a contract, for typed calls, queries and events. The node never runs it: it runs the code on
+     * the ledger. The copy is also the operator's consent to exactly the same code. It may be older or newer than the version in
+     * force; a record that it would misread is refused when it is used. The built-in contracts need no call.
+     */
     public LedgerBuilder contract(Contract<?> value) {
         contracts.add(Objects.requireNonNull(value, "contract"));
+        return this;
+    }
+
+    /**
+     * The operator's own governor: this node runs the code that this account proposed or approved. Without this call: the governor
+     * that has the name of this node's validator in the genesis, if there is one.
+     */
+    public LedgerBuilder governor(AccountId account) {
+        governor = Optional.of(account);
+        return this;
+    }
+
+    /** Adds code that this node may run once it is released, as {@link LedgerGovernance#acceptCode} does for an open one. */
+    public LedgerBuilder acceptCode(Hash hash) {
+        acceptedCode.add(Objects.requireNonNull(hash, "hash"));
+        return this;
+    }
+
+    /**
+     * Consents to all code that the governors release. They can then run code in this process that its operator has not seen;
+     * the check of that code guards against mistakes, and is no sandbox.
+     */
+    public LedgerBuilder acceptDecidedCode() {
+        acceptsDecidedCode = true;
         return this;
     }
 
@@ -313,7 +345,7 @@ public final class LedgerBuilder {
                                 storage,
                                 transport,
                                 engine,
-                                contracts,
+                                new CodePolicy(contracts, governor, acceptedCode, acceptsDecidedCode),
                                 signatures,
                                 syncLimits.with(checkpoint),
                                 clock),

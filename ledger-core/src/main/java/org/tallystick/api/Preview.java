@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contract.governance.MembershipPreview;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.model.SafeText;
 
 /**
@@ -20,6 +21,7 @@ import org.tallystick.model.SafeText;
  * @param obstacle why the calls would have no effect; empty when all succeed
  * @param changes the values that would change, in the order of their paths
  * @param validators quorum and fault tolerance before and after, if validators or parameters would change
+ * @param releases what is known of each code that the calls release; there even with an obstacle
  */
 public record Preview(
         Proposal proposal,
@@ -28,11 +30,40 @@ public record Preview(
         List<String> sentences,
         Optional<String> obstacle,
         List<ValueChange> changes,
-        Optional<MembershipPreview> validators) {
+        Optional<MembershipPreview> validators,
+        List<CodeReview> releases) {
     /** Copies the lists. */
     public Preview {
         sentences = List.copyOf(sentences);
         changes = List.copyOf(changes);
+        releases = List.copyOf(releases);
+    }
+
+    /**
+     * What the bytes of some code tell, without running it. It says nothing of what the rules do: read their source, and
+     * {@linkplain LedgerGovernance#compare compare} the code with your own build.
+     *
+     * @param release with the hash of the code
+     * @param difference of its schema from the one in force, in words
+     * @param problems why the release would revert, or this node would not load the code
+     */
+    public record CodeReview(Release release, List<String> difference, List<String> problems) {
+        /** Copies the lists. */
+        public CodeReview {
+            difference = List.copyOf(difference);
+            problems = List.copyOf(problems);
+        }
+
+        /** The hash, the difference and the problems, each on a line that names the contract. */
+        public List<String> lines() {
+            String name = release.name() + ": ";
+            List<String> lines = new ArrayList<>();
+            lines.add(name + "version " + release.version() + " has the code "
+                    + release.code().orElseThrow());
+            difference.forEach(line -> lines.add(name + line));
+            problems.forEach(line -> lines.add(name + "WOULD NOT RUN: " + line));
+            return lines;
+        }
     }
 
     /**
@@ -60,10 +91,11 @@ public record Preview(
     }
 
     private List<String> effects() {
-        return Stream.concat(
-                        obstacle.stream().map(why -> "WOULD REVERT: " + why),
-                        changes.stream().map(ValueChange::toString))
-                .toList();
+        List<String> effects = new ArrayList<>();
+        obstacle.ifPresent(why -> effects.add("WOULD REVERT: " + why));
+        releases.forEach(review -> effects.addAll(review.lines()));
+        changes.forEach(change -> effects.add(change.toString()));
+        return effects;
     }
 
     /** The sentences, the obstacle or the changes, and the warnings, each on a line. */

@@ -1,6 +1,7 @@
 package org.tallystick.contract;
 
 import java.util.Optional;
+import org.tallystick.internal.code.CodePackager;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
@@ -14,7 +15,7 @@ import org.tallystick.model.ContractRef;
  * on. After an Error there is no outcome, since another node may not have met it: the transaction is left out of blocks. Only
  * a node that meets one in a block that a quorum has accepted is FAILED.
  *
- * <p>The host hands contracts to the ledger's builder. One thread executes blocks, but queries and checks of new
+ * <p>Nodes run the classes that stand on the ledger, in its genesis or by a release; never the host's own. One thread executes blocks, but queries and checks of new
  * transactions come from others, so implementations are stateless.
  *
  * @param <C> the type of a decoded call
@@ -34,9 +35,14 @@ public interface Contract<C> {
         return Optional.empty();
     }
 
-    /** The contract as a genesis lists it. */
+    /**
+     * The contract as a genesis lists it, with its code unless it is built in. Blocks while it reads and checks the class files.
+     * Another compiler, or an edit that moves a line, gives other code and so another chain id: keep a genesis in a file.
+     *
+     * @throws IllegalArgumentException when no node would run the classes, with each problem and its line
+     */
     default ContractRef ref() {
-        return asRecords().map(Contract::ref).orElseGet(() -> new ContractRef(id(), version()));
+        return ContractRef.of(CodePackager.of(this));
     }
 
     /** This contract, or the one that it wraps, if it is made of records. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.schema.IndexedField;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
@@ -233,7 +234,9 @@ public abstract class RecordContract implements Contract<Call<?>> {
 
     @Override
     public final ContractRef ref() {
-        return codec().ref();
+        boolean isBuiltIn = ReleaseRules.isBuiltIn(id.name())
+                && getClass().getPackageName().startsWith(RecordContract.class.getPackageName());
+        return isBuiltIn ? codec().ref() : Contract.super.ref();
     }
 
     @Override

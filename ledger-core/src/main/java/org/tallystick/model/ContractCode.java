@@ -3,8 +3,8 @@ package org.tallystick.model;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -124,11 +124,11 @@ public record ContractCode(
     /** The hash that names this version: SHA-256 of its encoding. Computed at each call. */
     public Hash hash() {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = MessageDigest.getInstance("SHA-256", "SUN");
             encode().updateDigest(digest);
             return Hash.of(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("the JDK's own provider has SHA-256", e);
         }
     }
 

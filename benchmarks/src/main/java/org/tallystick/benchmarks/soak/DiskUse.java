@@ -163,7 +163,8 @@ final class DiskUse implements Callable<Integer> {
                 (key, message, signature) -> true,
                 solo.limits(),
                 solo.syncLimits(),
-                solo.runtime());
+                solo.runtime(),
+                solo.code());
     }
 
     private Bytes randomTransfer() {

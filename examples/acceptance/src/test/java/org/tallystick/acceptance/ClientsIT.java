@@ -76,7 +76,7 @@ class ClientsIT {
     @Test
     void theJavaScriptClientPassesItsTestsAfterAReleaseANewEpochAndARecovery() throws Exception {
         try (Ledger ledger = open()) {
-            Town.decide(ledger, ledger.governance().release(new Later(), 0));
+            Town.release(ledger, new Later());
             await().until(() -> ledger.state().schemas().containsKey("later"));
             Town.decide(
                     ledger,

@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.registry.RegistryContract;
@@ -156,7 +157,11 @@ public final class UpgradeUnderLoad {
         }
         Ledger late = cluster.node(LATE_NODE);
         long height = late.head().height() + 300;
-        cluster.decide(cluster.node(0).governance().release(new VisitsV2(), height));
+        cluster.decide(cluster.node(0)
+                .governance()
+                .upload(cluster.node(0).account(cluster.governorKey(0)), LedgerGovernance.codeOf(new VisitsV2()))
+                .join()
+                .from(height));
         await(
                 "The governors have released version 2 of visits. Node 3 warns:",
                 () -> !lacks(late).isEmpty());
@@ -179,7 +184,7 @@ public final class UpgradeUnderLoad {
     }
 
     private void addAContractAndRaiseTheProtocol() throws InterruptedException {
-        cluster.decide(cluster.node(0).governance().release(new Guestbook(), 0));
+        cluster.release(new Guestbook());
         awaitVersion("guestbook", 1);
         call(new Guestbook.Write("Added while it ran"));
         cluster.decide(Release.protocol(2, 0));

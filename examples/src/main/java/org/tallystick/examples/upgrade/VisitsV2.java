@@ -32,12 +32,20 @@ public final class VisitsV2 extends RecordContract {
     /** The new record. */
     public record Counts(long visitors, long groups) implements Pool {}
 
+    /** The number of the version. */
+    public record Settings(int version) {}
+
     private final StateMap<Long, Pool> pools = table("pools", Long.class, Pool.class);
     private final StateValue<Long> convertedUpTo = value("convertedUpTo", Long.class);
 
     /** The rule for each call and query. */
     public VisitsV2() {
-        super("visits", 2);
+        this(new Settings(2));
+    }
+
+    /** The same rules under another number. */
+    public VisitsV2(Settings settings) {
+        super("visits", settings.version(), settings);
         act(Visit.class, (visit, context) -> add(context, visit.pool(), 1, 0));
         act(
                 GroupVisit.class,

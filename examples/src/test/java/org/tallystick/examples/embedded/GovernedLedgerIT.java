@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -37,6 +36,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
+import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
@@ -84,7 +84,7 @@ import org.tallystick.examples.upgrade.Visits;
 import org.tallystick.examples.upgrade.VisitsV2;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -214,8 +214,14 @@ class GovernedLedgerIT {
     }
 
     @Test
-    void aNodeWithoutTheNextVersionWarnsStopsAndGoesOnWithIt() throws Exception {
-        found(4, 1, genesis -> genesis.contract(new Visits().ref()));
+    void aNodeWithoutConsentWarnsStopsAndGoesOnWithItAndANewOneNeedsOnlyTheLastVersion() throws Exception {
+        cluster = TokenLedger.in(directory)
+                .validators(4)
+                .observers(1)
+                .separateOperators()
+                .timeout(PATIENCE)
+                .genesis(genesis -> genesis.contract(new Visits().ref()))
+                .found();
         IntStream.range(0, 3)
                 .forEach(node -> cluster.start(
                         node, builder -> builder.contract(new Visits()).contract(new VisitsV2())));
@@ -225,8 +231,11 @@ class GovernedLedgerIT {
         call(alice, new Visits.Visit(1));
         long height = ledger.head().height() + 30;
 
-        Release release = ledger.governance().release(new VisitsV2(), height);
-        cluster.decide(release);
+        ContractCode second = LedgerGovernance.codeOf(new VisitsV2());
+        Release release = ledger.governance()
+                .upload(ledger.account(cluster.governorKey(0)), second)
+                .get();
+        cluster.decide(release.from(height));
         await().atMost(PATIENCE)
                 .until(() -> late.health().warningsOf(Health.MissingVersion.class).stream()
                         .map(Health.Warning::suggestion)
@@ -243,34 +252,30 @@ class GovernedLedgerIT {
         }
         call(alice, new VisitsV2.GroupVisit(1, Amount.of(9)));
 
-        await().atMost(PATIENCE).until(() -> late.health() instanceof Health.Failed);
+        await().atMost(PATIENCE).until(() -> late.health().code().equals("VersionNeeded"));
+        assertThat(late.health().describe()).contains(second.hash().toHex(), "acceptCode");
         assertThat(late.head().height()).isLessThan(height);
-        assertThat(newAccount(3)
-                        .call(new Visits.Visit(1))
-                        .get(10, TimeUnit.SECONDS)
-                        .toString())
-                .contains("NOT_RUNNING");
         assertThat(late.query(new Visits.VisitorsOf(1)).get()).isEqualTo(1);
         assertThat(ledger.config().epoch()).isZero();
         Proof schema = ledger.prove(ProofRequest.ledgerValue(StateKeys.schema(new Visits().id())))
                 .get()
                 .resultOrThrow();
-        assertThat(((Claim.Held) schema.claims().get(0)).value())
-                .contains(new VisitsV2().ref().schema());
-        cluster.stop(3);
-        cluster.start(3, builder -> builder.contract(new Visits()).contract(new VisitsV2()));
-        cluster.start(4, builder -> builder.contract(new VisitsV2())); // new, and without the first version
-        for (int node = 3; node <= 4; node++) {
-            assertThat(awaitSynchronized(node).query(new VisitsV2.VisitorsOf(1)).get())
-                    .isEqualTo(10);
-        }
+        assertThat(((Claim.Held) schema.claims().get(0)).value()).contains(second.schema());
+        late.governance().acceptCode(second.hash()).get();
+        assertThat(awaitSynchronized(3).query(new Visits.VisitorsOf(1)).get()).isEqualTo(10);
+
+        ContractCode third = cluster.release(new VisitsV2(new VisitsV2.Settings(3)));
+        call(alice, new Visits.Visit(1));
+        cluster.start(4, builder -> builder.contract(new Visits()).acceptCode(third.hash()));
+        assertThat(awaitSynchronized(4).query(new Visits.VisitorsOf(1)).get()).isEqualTo(11);
+        assertThat(cluster.node(4).governance().code(third.hash()).get()).contains(third);
     }
 
     @Test
     void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
         found(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);
-        cluster.decide(ledger.governance().release(new AccountsContract(), 0));
+        cluster.decide(Release.builtIn(AccountsContract.ID));
         await().atMost(PATIENCE)
                 .until(() ->
                         ledger.query(new RegistryContract.AllVersions()).get().versionOf("accounts") == 1);
@@ -295,7 +300,7 @@ class GovernedLedgerIT {
         cluster.decide(unknown);
         call(
                 ledger.account(cluster.identity(0).validatorKey().orElseThrow()),
-                new RegistryContract.Announce(unknown, true, Bytes.EMPTY));
+                new RegistryContract.Announce(unknown, true));
         await().atMost(PATIENCE).until(() -> ledger.health() instanceof Health.Failed);
         assertThat(((Health.Failed) daysLater(0).health()).failure().suggestion())
                 .contains("the protocol", "a later Tallystick");

@@ -437,7 +437,7 @@ public final class GovernanceContract extends RecordContract {
 
     private void execute(OpenProposal open, CallContext context) throws ContractRevert {
         LedgerConfig inForce = GovernanceState.inForce(context, context.height());
-        ((SystemContext) context).callAll(open.proposal().calls());
+        ((SystemContext) context).callAll(open.proposal().calls(), open.approvals());
         drop(context, open.proposer());
         context.emit(new Executed(open.id()));
         LedgerConfig next = decided.get(context).orElseThrow();

@@ -30,7 +30,9 @@ public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional
         /** What nodes send by themselves: confirmations of erasures, and announcements of versions. */
         NODES,
         /** An owner's objection to the recovery of its account. It is free, and valid only if it succeeds. */
-        OBJECTION
+        OBJECTION,
+        /** A governor's uploads of code. They have their own room, so that they never use up that for its votes. */
+        CODE
     }
 
     /** The payer of an organisation's ordinary calls. */

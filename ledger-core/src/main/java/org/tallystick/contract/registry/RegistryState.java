@@ -1,18 +1,23 @@
 package org.tallystick.contract.registry;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.registry.RegistryContract.Announce;
 import org.tallystick.contract.registry.RegistryContract.Name;
 import org.tallystick.contract.registry.RegistryContract.Progress;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
@@ -41,9 +46,19 @@ public final class RegistryState {
         return TABLES.progress.get(state, new Name(name)).orElse(Progress.NONE);
     }
 
-    /** The schema of a coming version, once it was supplied. */
-    public static Optional<Bytes> schema(StateReader state, String name) {
-        return TABLES.schemas.get(state, new Name(name));
+    /** The code with a hash, if it is released or completely uploaded. That of the genesis is not in the state. */
+    public static Optional<ContractCode> code(StateReader state, Hash hash) {
+        return TABLES.code.read(state, hash);
+    }
+
+    /** The governors that approved the release of code; empty unless it is released. */
+    public static Optional<List<AccountId>> approvers(StateReader state, Hash hash) {
+        return TABLES.code.released().get(state, hash).map(RegistryContract.ReleasedCode::approvers);
+    }
+
+    /** Whether a key of the contract is one under which code, or the place of code, is stored. */
+    public static boolean holdsCode(Bytes key) {
+        return key.get(0) >= TABLES.code.uploads().stateKey().get(0);
     }
 
     /** The changes that bring a release into force from a height; an empty value removes its key. */
@@ -51,8 +66,37 @@ public final class RegistryState {
         Map<Bytes, Optional<Bytes>> changes = new TreeMap<>();
         changes.put(VERSIONS, Optional.of(TABLES.versions.encode(versions(state).activate(release, since))));
         changes.put(TABLES.progress.stateKey(new Name(release.name())), Optional.empty());
-        changes.put(TABLES.schemas.stateKey(new Name(release.name())), Optional.empty());
         return changes;
+    }
+
+    /** The changes that remove the {@linkplain Versions#replaced replaced} versions with their code. */
+    public static Map<Bytes, Optional<Bytes>> removeReplaced(StateReader state) {
+        Versions all = versions(state);
+        Map<Bytes, Optional<Bytes>> changes = new TreeMap<>();
+        all.replaced().stream()
+                .flatMap(version -> version.code().stream())
+                .flatMap(hash -> TABLES.code.stateKeys(state, hash).stream())
+                .forEach(key -> changes.put(key, Optional.empty()));
+        changes.put(
+                VERSIONS, Optional.of(TABLES.versions.encode(new Versions(all.inForce(), all.coming(), List.of()))));
+        return changes;
+    }
+
+    /** The release that a call is, if it is one. */
+    public static Optional<Release> release(EncodedCall call) {
+        try {
+            return call.contract().equals(RegistryContract.ID.name())
+                            && TABLES.codec().call(call.call()) instanceof Release release
+                    ? Optional.of(release)
+                    : Optional.empty();
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The bytes of a call of the registry. */
+    public static Bytes encode(Call<?> call) {
+        return TABLES.codec().encode(call);
     }
 
     /**
@@ -68,18 +112,12 @@ public final class RegistryState {
     }
 
     private static boolean isNews(StateReader state, PublicKey key, Announce announce) {
-        boolean hasReleasedSchema = announce.hasReleasedSchema();
-        boolean hasOtherBytes = announce.schema().size() > 0 && !hasReleasedSchema;
-        if (!versions(state).coming().contains(announce.release()) || hasOtherBytes) {
+        if (!versions(state).coming().contains(announce.release())) {
             return false;
         }
         Progress before = progress(state, announce.release().name());
         boolean isCarrier = before.carriers().contains(key);
-        if (!announce.carries()) {
-            return isCarrier && before.mayWithdraw(key);
-        }
-        boolean suppliesSchema = hasReleasedSchema && !before.hasSchema();
-        return !isCarrier || suppliesSchema;
+        return announce.carries() ? !isCarrier : isCarrier && before.mayWithdraw(key);
     }
 
     /** The voting key whose account this is. */

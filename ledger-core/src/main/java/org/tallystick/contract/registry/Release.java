@@ -1,42 +1,62 @@
 package org.tallystick.contract.registry;
 
+import java.util.Objects;
+import java.util.Optional;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Label;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.Parameters;
 
 /**
- * Brings a new contract, a new version of one, or a new protocol into force. Counts only in a proposal; {@code
- * LedgerGovernance.release} makes one for a contract.
+ * Brings a new contract, a new version of one, or a new protocol into force. Counts only in a proposal, and only once the code
+ * is on the ledger; {@code LedgerGovernance.release} uploads it and makes the proposal.
  *
  * @param name the contract's id, or {@link #PROTOCOL}
  * @param version above the one in force
- * @param fingerprint of the contract's classes and records
- * @param schema SHA-256 of the contract's schema with its labels, which the validators supply
- * @param height of the first block that it executes; later if a quorum of validators does not carry it by then
+ * @param code the {@linkplain ContractCode#hash hash} of the code; empty for a built-in contract and for the protocol
+ * @param height of the first block that it executes; later if a quorum of validators has not announced it by then
  */
 @Label(in = "en", value = "Bring version {version} of {name} into force from block {height}.")
 @Label(in = "nl", value = "Laat versie {version} van {name} ingaan vanaf blok {height}.")
-public record Release(@MaxBytes(64) String name, int version, Hash fingerprint, Hash schema, long height)
-        implements Call<Void> {
+public record Release(@MaxBytes(64) String name, int version, Optional<Hash> code, long height) implements Call<Void> {
     /** The name of the ledger's own rules, which no contract can have. */
     public static final String PROTOCOL = "the protocol";
 
     /** Checks name and height. */
     public Release {
+        Objects.requireNonNull(code, "code");
         name = name.equals(PROTOCOL) ? name : new ContractId(name).name();
         if (height < 0) {
             throw new IllegalArgumentException("a height is at least 0, not " + height);
         }
     }
 
+    /** Brings code into force as soon as a quorum of validators has announced it. */
+    public static Release of(ContractCode code) {
+        return new Release(code.id().name(), code.version(), Optional.of(code.hash()), 0);
+    }
+
+    /** Adds {@code access}, {@code accounts}, {@code attachments} or {@code token} to a ledger that lacks it. */
+    public static Release builtIn(ContractId contract) {
+        return new Release(contract.name(), 1, Optional.empty(), 0);
+    }
+
     /** Raises {@link Parameters#protocol()}, which begins a new epoch. */
     public static Release protocol(int number, long height) {
-        return new Release(PROTOCOL, number, Hash.ZERO, Sha256.hash(Bytes.EMPTY), height);
+        return new Release(PROTOCOL, number, Optional.empty(), height);
+    }
+
+    /** The same, not to execute a block below a height. */
+    public Release from(long firstBlock) {
+        return new Release(name, version, code, firstBlock);
+    }
+
+    /** Whether code declares the name and the version of this release. */
+    public boolean isOf(ContractCode declared) {
+        return name.equals(declared.id().name()) && version == declared.version();
     }
 
     /** Whether it is about the ledger's own rules. */

@@ -13,10 +13,12 @@ import org.tallystick.model.Hash;
  *
  * @param inForce what executes the next block
  * @param coming what is decided and not in force yet; at most one for a name
+ * @param replaced what was in force until this very block. Its code leaves the state with the next one, so a node that stops
+ *     here for lack of the new version still answers queries.
  */
-public record Versions(List<InForce> inForce, List<Release> coming) {
+public record Versions(List<InForce> inForce, List<Release> coming, List<InForce> replaced) {
     /** Of a ledger without a registry, which keeps the contracts of its genesis. */
-    public static final Versions NONE = new Versions(List.of(), List.of());
+    public static final Versions NONE = new Versions(List.of(), List.of(), List.of());
 
     /**
      * A version in force.
@@ -37,11 +39,12 @@ public record Versions(List<InForce> inForce, List<Release> coming) {
     public Versions {
         inForce = List.copyOf(inForce);
         coming = List.copyOf(coming);
+        replaced = List.copyOf(replaced);
     }
 
     /** What a ledger begins with. */
     public static Versions of(Genesis genesis) {
-        return new Versions(genesis.contracts().stream().map(InForce::of).toList(), List.of());
+        return new Versions(genesis.contracts().stream().map(InForce::of).toList(), List.of(), List.of());
     }
 
     /** The version of a contract that is in force; 0 when the ledger has no such contract. */
@@ -54,27 +57,31 @@ public record Versions(List<InForce> inForce, List<Release> coming) {
     }
 
     /** The coming version with a name. */
-    Optional<Release> next(String name) {
+    public Optional<Release> next(String name) {
         return coming.stream().filter(release -> release.name().equals(name)).findFirst();
     }
 
     Versions with(Release release) {
         return new Versions(
-                inForce, Stream.concat(coming.stream(), Stream.of(release)).toList());
+                inForce, Stream.concat(coming.stream(), Stream.of(release)).toList(), replaced);
     }
 
     Versions without(Release release) {
         return new Versions(
-                inForce, coming.stream().filter(other -> !other.equals(release)).toList());
+                inForce, coming.stream().filter(other -> !other.equals(release)).toList(), replaced);
     }
 
     /** The same with a coming release in force from a height. The protocol is a parameter, and is not listed here. */
     Versions activate(Release release, long since) {
         List<InForce> next = new ArrayList<>(inForce);
+        List<InForce> former = new ArrayList<>(replaced);
         if (!release.isProtocol()) {
-            next.removeIf(contract -> contract.name().equals(release.name()));
-            next.add(new InForce(release.name(), release.version(), Optional.of(release.fingerprint()), since));
+            inForce.stream()
+                    .filter(contract -> contract.name().equals(release.name()))
+                    .forEach(former::add);
+            next.removeAll(former);
+            next.add(new InForce(release.name(), release.version(), release.code(), since));
         }
-        return new Versions(next, without(release).coming());
+        return new Versions(next, without(release).coming(), former);
     }
 }

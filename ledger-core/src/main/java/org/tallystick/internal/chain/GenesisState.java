@@ -4,11 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.MembersContract;
@@ -39,26 +37,11 @@ import org.tallystick.model.SignatureScheme;
 
 /** The genesis block and the first state, which follow from the genesis alone. */
 public final class GenesisState {
-    private static final List<RecordContract> BUILT_IN = BuiltInContracts.with(new GovernanceContract());
-    private static final Map<ContractId, Bytes> SCHEMAS =
-            new ConcurrentHashMap<>(); // of those, once a genesis lists them
-
     private GenesisState() {}
 
     /** The schema of a listed contract; empty for one without records. */
     public static Bytes schema(ContractRef listed) {
-        return listed.schema().size() > 0
-                ? listed.schema()
-                : BUILT_IN.stream()
-                        .filter(contract -> contract.id().equals(listed.id()))
-                        .map(contract -> SCHEMAS.computeIfAbsent(listed.id(), id -> schema(contract)))
-                        .findFirst()
-                        .orElse(Bytes.EMPTY);
-    }
-
-    /** Without labels: a later version of the library may word them otherwise, and the first state must stay the same. */
-    private static Bytes schema(RecordContract contract) {
-        return Bytes.utf8(contract.codec().schema().withoutLabels().toJson());
+        return listed.schema().size() > 0 ? listed.schema() : BuiltInContracts.schema(listed.id());
     }
 
     /** The content of the first state. */

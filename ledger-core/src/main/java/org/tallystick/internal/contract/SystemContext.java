@@ -27,9 +27,10 @@ public interface SystemContext extends CallContext {
     /**
      * Makes calls with the governors as their sender; for the contract {@code governance}.
      *
+     * @param approvers the governors that approve the calls, the proposer first
      * @throws ContractRevert when one reverts; none has an effect then
      */
-    void callAll(List<EncodedCall> calls) throws ContractRevert;
+    void callAll(List<EncodedCall> calls, List<AccountId> approvers) throws ContractRevert;
 
     /** Whether the transaction makes this call itself, and not through another contract. */
     boolean isOutermost();
@@ -46,4 +47,10 @@ public interface SystemContext extends CallContext {
 
     /** The encoded calls that a contract's {@link DueQuery} lists at the block's time; none without such a query. */
     List<Bytes> dueCalls(ContractId contract) throws ContractRevert;
+
+    /** The governors that approved the proposal of which this call is a part; none outside a proposal, and in a preview. */
+    List<AccountId> approvers();
+
+    /** The schema of each version that was ever in force, the oldest first; no bytes for one without records. Metered. */
+    List<Bytes> schemasEverInForce(ContractId contract);
 }

@@ -15,10 +15,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Transaction;
 
 /**
- * Who may write in a closed or hybrid network: admitted accounts, and four exemptions that no gatekeeper can take away.
+ * Who may write in a closed or hybrid network: admitted accounts, and exemptions that no gatekeeper can take away.
  *
  * <ul>
- *   <li>A governor calls {@code governance}, and the account of an admitted node calls {@code attachments}.
+ *   <li>A governor calls {@code governance} and uploads code, and the account of an admitted node calls {@code attachments}.
  *   <li>An owner objects to a recovery, and a validator announces a version. These are <em>single-use</em>: the success
  *       of the call ends the exemption. So the transaction is valid only if it succeeds, or it could be repeated for ever.
  * </ul>
@@ -30,12 +30,17 @@ final class AdmissionRules {
     static final long MIN_SINGLE_USE_RESOURCES = 50_000;
 
     private static final String NO_ANNOUNCEMENT = "the registry takes only a validator's announcement that changes what"
-            + " it knows of a coming version; its other calls belong in a proposal";
+            + " it knows of a coming version; a release belongs in a proposal";
 
     private AdmissionRules() {}
 
     /** Why the sender may not write this transaction; empty if it may. */
     static Optional<String> denial(Transaction body, StateReads state) {
+        if (Payers.isUpload(body)) {
+            boolean isAllowed =
+                    isGovernor(body.sender(), state) && body.attachments().isEmpty();
+            return isAllowed ? Optional.empty() : Optional.of("only governors upload code, without attachments");
+        }
         if (body.contract().equals(RegistryContract.ID)) {
             return isAnnouncement(body, state) ? unfitForSingleUse(body) : Optional.of(NO_ANNOUNCEMENT);
         }
@@ -48,9 +53,10 @@ final class AdmissionRules {
         return Optional.of("account " + body.sender() + " is not admitted to this ledger; ask a gatekeeper");
     }
 
-    /** Whether a transaction is valid only if it succeeds. Of the registry's calls only an announcement can. */
+    /** Whether a transaction is valid only if it succeeds. A governor's upload is an ordinary call. */
     static boolean isSingleUse(Transaction body, StateReads state) {
-        return body.contract().equals(RegistryContract.ID) || isExemptObjection(body, state);
+        return (body.contract().equals(RegistryContract.ID) && !Payers.isUpload(body))
+                || isExemptObjection(body, state);
     }
 
     /**
@@ -88,11 +94,15 @@ final class AdmissionRules {
                 .isPresent();
     }
 
+    private static boolean isGovernor(AccountId account, StateReads state) {
+        return GovernanceState.governance(state.of(GovernanceContract.ID))
+                .find(account)
+                .isPresent();
+    }
+
     private static boolean isDuty(Transaction body, StateReads state) {
         if (body.contract().equals(GovernanceContract.ID)) {
-            return GovernanceState.governance(state.of(GovernanceContract.ID))
-                    .find(body.sender())
-                    .isPresent();
+            return isGovernor(body.sender(), state);
         }
         return body.contract().equals(AttachmentsContract.ID)
                 && MembersState.directory(state.of(MembersContract.ID)).nodes().stream()

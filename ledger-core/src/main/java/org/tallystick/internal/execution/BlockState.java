@@ -135,6 +135,11 @@ public final class BlockState implements StateReads {
         return versions;
     }
 
+    /** Whether this block has changed the {@link #versions}. */
+    public boolean changesVersions() {
+        return ReleaseActivation.changesVersions(changes);
+    }
+
     /** The hash of the configuration that follows a child of this block; mostly this block's own, then nothing is hashed. */
     public Hash configHashOf(EpochInfo next) {
         boolean same = next.config().equals(epochInfo.config());

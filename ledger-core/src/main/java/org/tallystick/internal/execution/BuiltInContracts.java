@@ -1,6 +1,8 @@
 package org.tallystick.internal.execution;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
@@ -12,6 +14,9 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 
 /** The contracts of the library. They have no state of their own, so all nodes of a JVM share them. */
 public final class BuiltInContracts {
@@ -24,6 +29,9 @@ public final class BuiltInContracts {
     private static final List<RecordContract> SHARED =
             List.of(ACCESS, ACCOUNTS, ATTACHMENTS, MEMBERS, new RegistryContract(), new TokenContract());
 
+    private static final Map<ContractId, Bytes> SCHEMAS =
+            new ConcurrentHashMap<>(); // of those that a ledger has listed
+
     private static final List<Class<?>> SHARED_CLASSES =
             SHARED.stream().<Class<?>>map(Object::getClass).toList();
 
@@ -32,6 +40,23 @@ public final class BuiltInContracts {
     /** Whether a call of a contract runs only code of the library, and so needs no brake. */
     public static boolean runsOnlyOwnCode(Contract<?> contract) {
         return SHARED_CLASSES.contains(contract.getClass());
+    }
+
+    /**
+     * The schema of a built-in contract as the state has it; empty for any other. It has no labels: a later version of the library
+     * may word them otherwise, and the state must stay the same.
+     */
+    public static Bytes schema(ContractId id) {
+        return ReleaseRules.isBuiltIn(id.name()) ? SCHEMAS.computeIfAbsent(id, BuiltInContracts::print) : Bytes.EMPTY;
+    }
+
+    private static Bytes print(ContractId id) {
+        return with(new GovernanceContract()).stream()
+                .filter(contract -> contract.id().equals(id))
+                .map(contract ->
+                        Bytes.utf8(contract.codec().schema().withoutLabels().toJson()))
+                .findFirst()
+                .orElse(Bytes.EMPTY);
     }
 
     /** Those that a ledger can list, with the governance contract that knows its engine; so all but {@code batch}. */

@@ -36,6 +36,7 @@ import org.tallystick.contract.members.MembersState;
 import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -66,6 +67,7 @@ final class ContractCallContext implements SystemContext {
     private final StateKeys.Hasher keys;
     private final List<ContractEvent> events;
     private HashedKey last; // what a contract writes it has mostly just read
+    private List<AccountId> approvers = List.of();
     private Throwable trouble; // which other nodes need not meet
 
     ContractCallContext(
@@ -117,10 +119,27 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
-    public void callAll(List<EncodedCall> calls) throws ContractRevert {
+    public List<AccountId> approvers() {
+        return caller.map(ContractCallContext::approvers).orElse(approvers);
+    }
+
+    @Override
+    public List<Bytes> schemasEverInForce(ContractId of) {
+        return SchemaHistory.texts(
+                key -> {
+                    Bytes value = read(key);
+                    meter.read(value == null ? 0 : value.size());
+                    return value;
+                },
+                of);
+    }
+
+    @Override
+    public void callAll(List<EncodedCall> calls, List<AccountId> approving) throws ContractRevert {
         if (!contract.equals(GovernanceContract.ID) || caller.isPresent()) {
             throw new IllegalStateException("only the contract " + GovernanceContract.ID + " calls others");
         }
+        approvers = approving;
         StateOverlay together = new StateOverlay(state);
         int announced = events.size();
         try {

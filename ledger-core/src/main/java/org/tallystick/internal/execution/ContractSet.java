@@ -53,7 +53,7 @@ public record ContractSet(
     }
 
     /** Some contracts and the built-in {@code batch}, whether or not it is among them. */
-    static List<Contract<?>> withBatch(List<? extends Contract<?>> contracts) {
+    public static List<Contract<?>> withBatch(List<? extends Contract<?>> contracts) {
         List<Contract<?>> all = new ArrayList<>(contracts);
         all.removeIf(contract -> contract.asRecords().orElse(null) instanceof BatchContract);
         if (all.stream().anyMatch(contract -> contract.id().equals(BatchContract.ID))) {
@@ -79,7 +79,7 @@ public record ContractSet(
     }
 
     /** Of several versions with a record the last one counts. */
-    static Map<Class<?>, RecordContract> byRecord(List<? extends Contract<?>> contracts) {
+    public static Map<Class<?>, RecordContract> byRecord(List<? extends Contract<?>> contracts) {
         Map<Class<?>, RecordContract> byRecord = new HashMap<>();
         for (Contract<?> contract : contracts) {
             contract.asRecords().ifPresent(recordContract -> {

@@ -238,7 +238,7 @@ public final class Execution {
         ContractCallContext context = new ContractCallContext(
                 contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher());
         return Brake.forQuery().run(() -> {
-            context.callAll(calls);
+            context.callAll(calls, List.of());
             return own.changes();
         });
     }

@@ -64,6 +64,9 @@ public final class Payers {
             AttachmentRecords.AnchorLog.class,
             AttachmentRecords.Expire.class);
 
+    private static final List<Bytes> UPLOAD_CALLS =
+            names(RegistryContract.UploadPart.class, RegistryContract.RemoveUpload.class);
+
     private static final List<Bytes> RECOVERY_REQUEST = names(AccountsContract.Recover.class);
 
     /** The directory as it was last decoded, with the organisation of each node, and of each node's account. */
@@ -90,6 +93,11 @@ public final class Payers {
         return names.stream()
                 .anyMatch(name ->
                         call.size() >= name.size() && call.slice(0, name.size()).equals(name));
+    }
+
+    /** Whether a transaction uploads code, or removes an upload. */
+    static boolean isUpload(Transaction body) {
+        return body.contract().equals(RegistryContract.ID) && isOneOf(UPLOAD_CALLS, body.call());
     }
 
     /** Whether the success of a transaction entitles an account to a free objection. */
@@ -165,6 +173,9 @@ public final class Payers {
         if (contract.equals(GovernanceContract.ID)) {
             return isGovernor(body.sender(), state) ? alone(Purpose.GOVERNANCE, body) : Optional.empty();
         } else if (contract.equals(RegistryContract.ID)) {
+            if (isUpload(body)) {
+                return isGovernor(body.sender(), state) ? alone(Purpose.CODE, body) : Optional.empty();
+            }
             return isValidator(body.sender(), state) ? alone(Purpose.NODES, body) : Optional.empty();
         } else if (contract.equals(AccessContract.ID) && isOneOf(STOP_CALLS, body.call())) {
             return hasMembers

@@ -31,13 +31,20 @@ final class ReleaseActivation {
 
     /** The versions after a block that has made some changes. */
     static Versions versions(BlockState parent, Map<HashedKey, Optional<Bytes>> changes) {
-        return changes.containsKey(VERSIONS) ? RegistryState.versions(key -> changes.get(VERSIONS)) : parent.versions();
+        return changesVersions(changes) ? RegistryState.versions(key -> changes.get(VERSIONS)) : parent.versions();
+    }
+
+    static boolean changesVersions(Map<HashedKey, Optional<Bytes>> changes) {
+        return changes.containsKey(VERSIONS);
     }
 
     static void apply(BlockState parent, StateOverlay block) {
         long next = parent.height() + 2;
         LedgerConfig config = parent.epochInfo().config();
         StateReader registry = block.of(RegistryContract.ID);
+        if (!parent.versions().replaced().isEmpty()) {
+            write(RegistryState.removeReplaced(registry), block);
+        }
         for (Release release : versions(parent, block.changes()).coming()) {
             long since = release.isProtocol() ? next + 1 : next; // an empty block ends the epoch first
             if (release.height() <= since
@@ -46,16 +53,22 @@ final class ReleaseActivation {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
                 } else {
-                    Bytes schema =
-                            RegistryState.schema(registry, release.name()).orElseThrow();
-                    var version = new Versions.InForce(
-                            release.name(), release.version(), Optional.of(release.fingerprint()), since);
-                    block.changes().putAll(SchemaHistory.add(block, version, schema));
+                    var version = new Versions.InForce(release.name(), release.version(), release.code(), since);
+                    block.changes().putAll(SchemaHistory.add(block, version, schemaOf(release, registry)));
                 }
-                RegistryState.activate(registry, release, since)
-                        .forEach((key, value) -> block.changes().put(key(RegistryContract.ID, key), value));
+                write(RegistryState.activate(registry, release, since), block);
             }
         }
+    }
+
+    private static Bytes schemaOf(Release release, StateReader registry) {
+        return release.code()
+                .map(hash -> RegistryState.code(registry, hash).orElseThrow().schema())
+                .orElseGet(() -> BuiltInContracts.schema(new ContractId(release.name())));
+    }
+
+    private static void write(Map<Bytes, Optional<Bytes>> ofRegistry, StateOverlay block) {
+        ofRegistry.forEach((key, value) -> block.changes().put(key(RegistryContract.ID, key), value));
     }
 
     /** A validator whose node was removed executes nothing, so it does not count. */
@@ -67,7 +80,7 @@ final class ReleaseActivation {
                 .filter(validator -> progress.carriers().contains(validator.key()))
                 .filter(validator -> admitted.isEmpty() || admitted.contains(validator.node()))
                 .count();
-        return progress.hasSchema() && carriers >= validators.quorum();
+        return carriers >= validators.quorum();
     }
 
     /** A quorum of validators that are about to be replaced says nothing about those that will execute the version. */

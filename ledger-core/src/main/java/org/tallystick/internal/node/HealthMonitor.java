@@ -70,13 +70,18 @@ record HealthMonitor(
         long round = syncer.presence().nextRound();
         EngineStatus now = driver.status();
         blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING);
-        releases.round(() -> health().isRunning());
+        followReleases();
         byte[] status = status();
         boolean validates =
                 chain.head().epochInfo().config().validators().indexOf(self).isPresent();
         if (!Arrays.equals(told.getAndSet(status), status) || (validates && round % 2 == 0)) {
             peerNetwork.peers().forEach(peer -> peerNetwork.send(peer.id(), MessageKind.STATUS, status));
         }
+    }
+
+    /** Has the coming versions loaded and announced. */
+    void followReleases() {
+        releases.round(() -> health().isRunning());
     }
 
     /** The status for peers. */

@@ -34,7 +34,6 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.Contract;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
@@ -43,16 +42,14 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.ContractFingerprint;
 import org.tallystick.internal.query.AccountLanes;
 import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.query.SigningAccountClient;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -204,20 +201,61 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     }
 
     @Override
-    public Release release(Contract<?> contract, long height) {
-        node().queries().contracts().requireReadable(contract);
-        Bytes schema = contract.ref().schema();
-        int max = Math.min(RegistryContract.MAX_SCHEMA, config().parameters().maxTransactionBytes() - 1024);
-        if (schema.size() > max) {
-            throw new IllegalArgumentException("the schema of " + contract.id() + " has " + schema.size()
-                    + " bytes, and a transaction has room for " + max);
+    public CompletableFuture<Release> upload(AccountClient governor, ContractCode code) {
+        return requireReleasable(code)
+                .thenCompose(checked -> new CodeUploader(this, governor, code).upload())
+                .thenApply(uploaded -> Release.of(code));
+    }
+
+    @Override
+    public CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader) {
+        if (!genesis().lists(RegistryContract.ID)) {
+            throw new IllegalStateException("a ledger without governors keeps the contracts of its genesis");
         }
-        return new Release(
-                contract.id().name(),
-                contract.version(),
-                ContractFingerprint.of(contract),
-                Sha256.hash(schema),
-                height);
+        return owner.read(now -> now.queries().review(code, reader));
+    }
+
+    private CompletableFuture<Void> requireReleasable(ContractCode code) {
+        return review(code, Locale.ENGLISH)
+                .thenApply(Preview.CodeReview::problems)
+                .thenAccept(problems -> {
+                    if (!problems.isEmpty()) {
+                        throw new IllegalArgumentException(
+                                code + " cannot be released:\n- " + String.join("\n- ", problems));
+                    }
+                });
+    }
+
+    @Override
+    public CompletableFuture<OpenedRelease> release(
+            AccountClient governor, List<ContractCode> code, Call<?>... further) {
+        if (code.isEmpty() || code.stream().map(ContractCode::id).distinct().count() < code.size()) {
+            throw new IllegalArgumentException(
+                    "a release needs code, and one version of each contract, unlike " + code);
+        }
+        List<Release> releases = code.stream().map(Release::of).toList();
+        Call<?>[] calls =
+                Stream.<Call<?>>concat(releases.stream(), Stream.of(further)).toArray(Call<?>[]::new);
+        proposal(calls); // so that calls which do not fit are refused before anything is uploaded
+        CompletableFuture<Void> uploaded = CompletableFuture.allOf(
+                code.stream().map(this::requireReleasable).toArray(CompletableFuture<?>[]::new));
+        for (ContractCode next : code) {
+            uploaded = uploaded.thenCompose(before -> new CodeUploader(this, governor, next).upload());
+        }
+        return uploaded.thenApply(all -> proposal(calls))
+                .thenCompose(proposal -> governor.call(new GovernanceContract.Propose(proposal))
+                        .thenApply(result -> new OpenedRelease(result.resultOrThrow(), proposal, releases)));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ContractCode>> code(Hash hash) {
+        Objects.requireNonNull(hash, "hash");
+        return owner.read(now -> now.queries().code(hash));
+    }
+
+    @Override
+    public CompletableFuture<Void> acceptCode(Hash hash) {
+        return owner.acceptCode(Objects.requireNonNull(hash, "hash"));
     }
 
     @Override

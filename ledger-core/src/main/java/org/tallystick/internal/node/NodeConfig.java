@@ -1,7 +1,6 @@
 package org.tallystick.internal.node;
 
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,13 +11,11 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
-import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
@@ -37,11 +34,12 @@ import org.tallystick.spi.transport.Transport;
  * @param storage where the ledger is kept
  * @param transport how peers are reached
  * @param engine must be the one that the genesis names
- * @param contracts what the application has; must cover what the genesis lists
+ * @param contracts what runs from the host's classes: the built-in contracts, and further ones only in tests
  * @param verifier the signature rule
  * @param limits of the mempool
  * @param syncLimits when it catches up in which way
  * @param runtime makes time and threads for the node
+ * @param code the application's typed clients, and the operator's consent to code
  */
 public record NodeConfig(
         Genesis genesis,
@@ -54,7 +52,8 @@ public record NodeConfig(
         SignatureVerifier verifier,
         MempoolLimits limits,
         SyncLimits syncLimits,
-        RuntimeFactory runtime) {
+        RuntimeFactory runtime,
+        CodePolicy code) {
     public NodeConfig {
         contracts = List.copyOf(contracts);
         validatorKeys = List.copyOf(validatorKeys);
@@ -68,12 +67,11 @@ public record NodeConfig(
             Storage storage,
             Transport transport,
             ConsensusEngine engine,
-            List<Contract<?>> contracts,
+            CodePolicy code,
             SignatureProvider signatures,
             SyncLimits syncLimits,
             Clock clock) {
-        List<Contract<?>> all = new ArrayList<>(contracts);
-        all.addAll(BuiltInContracts.with(
+        List<Contract<?>> all = List.copyOf(BuiltInContracts.with(
                 new GovernanceContract(config -> engine.require(config.validators(), config.parameters()))));
         return new NodeConfig(
                 genesis,
@@ -87,7 +85,8 @@ public record NodeConfig(
                 signatures.verifier(),
                 MempoolLimits.DEFAULT,
                 syncLimits,
-                (name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN));
+                (name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN),
+                code);
     }
 
     /** A few signatures a block are no reason to load the native provider, unless it was asked for. */
@@ -108,8 +107,8 @@ public record NodeConfig(
         NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught);
     }
 
-    /** Checks that the parts fit the genesis, and returns the contracts. */
-    CarriedContracts check(NodeId self) {
+    /** Checks that the parts fit the genesis. */
+    void check(NodeId self) {
         if (!engine.name().equals(genesis.engine())) {
             throw new LedgerException("this ledger runs the consensus engine " + genesis.engine()
                     + ", but the node was given " + engine.name());
@@ -130,17 +129,7 @@ public record NodeConfig(
         }
         try {
             engine.require(genesis.validators(), genesis.parameters());
-            CarriedContracts carried = new CarriedContracts(genesis, contracts, verifier);
-            for (ContractRef listed : genesis.contracts()) {
-                boolean hasRecords = carried.find(listed.id().name(), listed.version())
-                        .flatMap(Contract::asRecords)
-                        .isPresent();
-                if (hasRecords && GenesisState.schema(listed).size() == 0) {
-                    throw new LedgerException("the genesis lists contract " + listed.id()
-                            + " without its records; make it with Genesis.Builder.contract(contract.ref())");
-                }
-            }
-            return carried;
+            CarriedContracts.requireRunnable(genesis, contracts);
         } catch (IllegalArgumentException e) {
             throw new LedgerException(e.getMessage(), e);
         }

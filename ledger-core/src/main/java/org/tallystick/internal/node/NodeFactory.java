@@ -89,6 +89,7 @@ public final class NodeFactory {
 
     // The parts, in the order in which they are made.
     private CarriedContracts contracts;
+    private boolean skipsHistory;
     private NodeLifecycle lifecycle;
     private NodeRuntime runtime;
     private LedgerStore store;
@@ -161,7 +162,7 @@ public final class NodeFactory {
     }
 
     private void openStore() {
-        contracts = config.check(self);
+        config.check(self);
         lifecycle = new NodeLifecycle(self.shortHex());
         runtime = config.runtime().create(threadPrefix(self), (thread, thrown) -> lifecycle.fail(thrown));
         opened.add(runtime); // first, so that no task of it finds the store closed
@@ -169,7 +170,11 @@ public final class NodeFactory {
         opened.add(store);
         chain = FinalChain.open(
                 store, genesis, retention, runtime.parallel(), runtime.random().nextInt());
+        contracts = owner.code().load(store, chain.head());
+        opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
+        boolean lacksVersion = contracts.missingAfter(chain.head()).isPresent();
+        skipsHistory = owner.code().historySkip().opens(chain.head().height(), lacksVersion, clock.now());
         tree = new BlockTree(chain);
         LedgerConfig inForce = chain.head().epochInfo().config();
         List<Signer> keys = config.validatorKeys().stream()
@@ -280,11 +285,8 @@ public final class NodeFactory {
                 owner.recoveries()));
     }
 
-    /** A new node with only later versions than those of the genesis cannot execute the first blocks. */
     private SyncLimits syncLimits() {
-        boolean skips = config.syncLimits().snapshotGap() < Long.MAX_VALUE
-                && contracts.missingAfter(chain.head()).isPresent();
-        return skips ? new SyncLimits(1).with(config.syncLimits().checkpoint()) : config.syncLimits();
+        return skipsHistory ? config.syncLimits().skippingHistory() : config.syncLimits();
     }
 
     private void repairStore() {
@@ -376,6 +378,9 @@ public final class NodeFactory {
             owner.onFinalBlocks();
             announcer.announce(step.blocks(), step.certificate());
             processor.requireVersions(step.last());
+            if (step.blocks().stream().anyMatch(BlockState::changesVersions)) {
+                health.followReleases();
+            }
         });
     }
 
@@ -445,6 +450,7 @@ public final class NodeFactory {
                 submissions,
                 admission,
                 processor,
+                contracts,
                 new QueryService(runtime, chain, contracts, mempool, submissions, repairer::damaged),
                 new BackupService(runtime, lifecycle, chain, repairer::repair),
                 health,
@@ -456,7 +462,7 @@ public final class NodeFactory {
                 new CallbackDispatcher(owner.callbacks()),
                 changes);
         parts.takeCare();
-        if (head.height() > 0) {
+        if (head.height() > 0 && !skipsHistory) {
             processor.requireVersions(head);
         }
         return parts;

@@ -10,6 +10,7 @@ import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.engine.EvidencePool;
+import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
@@ -42,6 +43,7 @@ record NodeParts(
         PendingSubmissions submissions,
         TransactionAdmission admission,
         BlockProcessor worker,
+        CarriedContracts contracts,
         QueryService queries,
         BackupService backups,
         HealthMonitor health,
@@ -111,6 +113,7 @@ record NodeParts(
             try {
                 runtime.close();
             } finally {
+                contracts.close();
                 repairer.close(reason);
                 store.close();
             }

@@ -88,17 +88,16 @@ final class NodeState implements LedgerState {
 
     @Override
     public ContractCodec codec(Class<?> type) {
-        NodeParts node = owner.node();
-        return schemas.requireAgreement(node.chain(), node.queries().contracts().codec(type));
+        return schemas.requireAgreement(
+                owner.node().chain(), owner.code().hostCopies().codec(type));
     }
 
     @Override
     public Optional<ContractCodec> codec(ContractId contract) {
-        NodeParts node = owner.node();
-        return node.queries()
-                .contracts()
+        return owner.code()
+                .hostCopies()
                 .codec(contract)
-                .filter(own -> schemas.conflicts(node.chain(), own).isEmpty());
+                .filter(own -> schemas.conflicts(owner.node().chain(), own).isEmpty());
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
@@ -30,6 +31,7 @@ import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreDamageTracker;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -60,6 +62,7 @@ public final class NodeSupervisor {
     private final BlockSubscriptions subscriptions;
     private final StoreDamageTracker knownDamage;
     private final RecoveryConsent recoveries = new RecoveryConsent();
+    private final NodeCode code;
     private final HealthWatch watch;
     private final boolean revives;
     private final NodeMeters meters;
@@ -86,6 +89,7 @@ public final class NodeSupervisor {
             boolean revives) {
         this.config = config;
         this.retention = retention;
+        this.code = new NodeCode(config);
         String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-care";
         this.runtime = config.runtime()
                 .create(name, (thread, thrown) -> LOG.error("uncaught exception on {}", thread.getName(), thrown));
@@ -202,6 +206,27 @@ public final class NodeSupervisor {
             trouble = damaged.message();
             away = true; // so that it is not taken for the end
             care.execute(this::replaceDamaged);
+        } else if (failure instanceof Failure.VersionMissing && node != null) {
+            care.execute(this::resumeIfPossible);
+        }
+    }
+
+    /** Notes the operator's consent to code, and replaces a node that has stopped for lack of it. */
+    CompletableFuture<Void> acceptCode(Hash hash) {
+        return pauses.ask(() -> CompletableFuture.runAsync(() -> code.consent().accept(hash, node.store()), care)
+                .thenRunAsync(this::resumeIfPossible, care));
+    }
+
+    /** A node that lacks a version has stopped at a final block, so another goes on from the disk without any repair. */
+    private synchronized void resumeIfPossible() {
+        if (!closed && !away && code.shouldReplace(node)) {
+            try {
+                trouble = "the node resumes";
+                leave();
+                take(openNode());
+            } catch (RuntimeException | Error e) {
+                cannotOpen(e);
+            }
         }
     }
 
@@ -343,13 +368,18 @@ public final class NodeSupervisor {
         if (end.isPresent()) {
             return new Health.Failed(end.get());
         }
+        Optional<MissingVersion> awaited = NodeCode.awaitedBy(node);
+        if (awaited.isPresent()) {
+            return new Health.Stalled(new StallReport.VersionNeeded(awaited.get()));
+        }
         if (isWaiting()) {
             String why = trouble;
             return new Health.Stalled(
                     isOfMemory(why) ? new StallReport.OutOfMemory(why) : new StallReport.StorageUnavailable(why));
         }
         Health now = node.health().health();
-        boolean failedMeanwhile = now instanceof Health.Failed && isWaiting();
+        boolean failedMeanwhile = now instanceof Health.Failed
+                && (isWaiting() || NodeCode.awaitedBy(node).isPresent());
         return failedMeanwhile ? health() : withServices(now);
     }
 
@@ -383,6 +413,10 @@ public final class NodeSupervisor {
                                 .failure()
                                 .flatMap(NodeSupervisor::passingTrouble)
                                 .isPresent());
+    }
+
+    NodeCode code() {
+        return code;
     }
 
     /** The current node, perhaps closed. */

@@ -4,10 +4,13 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +22,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
@@ -34,7 +38,10 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 
-/** Follows the coming versions: says which this node lacks, and on a validator announces those that it carries. */
+/**
+ * Follows the coming versions beside the ledger thread: loads their code, says which this node will not run, and on a validator
+ * announces the others. Also drops the code that is no longer needed.
+ */
 final class ReleaseWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseWatch.class);
     private static final long SAMPLE_MS = 60_000;
@@ -50,7 +57,10 @@ final class ReleaseWatch {
     private volatile Sample older;
     private volatile Sample newer;
     private volatile long nextTry = Long.MIN_VALUE;
-    private volatile List<Release> warnedOf = List.of();
+    private volatile Versions seen = Versions.NONE;
+    private final AtomicBoolean looking = new AtomicBoolean();
+    /** For each coming release that was looked at, why this node will not run it; empty if it will. */
+    private volatile Map<Release, Optional<MissingVersion>> verdicts = Map.of();
 
     private record Sample(long height, long millis) {}
 
@@ -74,13 +84,16 @@ final class ReleaseWatch {
 
     List<MissingVersion> lacks() {
         BlockState head = chain.head();
+        Map<Release, Optional<MissingVersion>> known = verdicts;
         return head.versions().coming().stream()
-                .filter(release -> !contracts.carries(release))
-                .map(release -> contracts.missing(
-                        release.name(),
-                        release.version(),
-                        release.height(),
-                        timeUntil(release.height(), head.height())))
+                .flatMap(release -> known.getOrDefault(release, Optional.empty()).stream())
+                .map(missing -> new MissingVersion(
+                        missing.name(),
+                        missing.version(),
+                        missing.height(),
+                        timeUntil(missing.height(), head.height()),
+                        missing.code(),
+                        missing.problem()))
                 .toList();
     }
 
@@ -98,7 +111,7 @@ final class ReleaseWatch {
         return Optional.of(Duration.ofMillis(count * unit));
     }
 
-    /** Called twice a second; never blocks. */
+    /** Called twice a second, and when the versions have changed; never blocks. */
     void round(BooleanSupplier inStep) {
         BlockState head = chain.head();
         long now = clock.steady();
@@ -106,22 +119,53 @@ final class ReleaseWatch {
             older = newer;
             newer = new Sample(head.height(), now);
         }
-        List<Release> coming = head.versions().coming();
-        if (!coming.equals(warnedOf)) {
-            warnedOf = coming;
-            lacks().forEach(missing -> LOG.warn("{}", missing.suggestion()));
+        boolean hasWork =
+                !head.versions().coming().isEmpty() || !head.versions().equals(seen);
+        if (hasWork && looking.compareAndSet(false, true)) {
+            boolean mayAnnounce = now >= nextTry && inStep.getAsBoolean();
+            thread.execute(() -> look(mayAnnounce));
         }
-        if (!coming.isEmpty() && now >= nextTry && inStep.getAsBoolean()) {
-            nextTry = Long.MAX_VALUE;
-            CompletableFuture.supplyAsync(this::announce, thread)
-                    .thenCompose(sent -> sent)
-                    .whenComplete((sent, fault) -> {
-                        if (fault != null) {
-                            LOG.warn("a version could not be announced; it is tried again: {}", fault.getMessage());
-                        }
-                        nextTry = clock.steady() + (fault == null ? 0 : RETRY_MS);
-                    });
+    }
+
+    private void look(boolean mayAnnounce) {
+        try {
+            loadComing();
+            if (mayAnnounce && !verdicts.isEmpty()) {
+                announceOnce();
+            }
+        } catch (RuntimeException | OutOfMemoryError e) { // the node is closing, or meets the same on its own threads
+            LOG.debug("the coming versions could not be loaded; it is tried again", e);
+        } finally {
+            looking.set(false);
         }
+    }
+
+    private void loadComing() {
+        try (ChainView view = chain.view()) {
+            Map<Release, Optional<MissingVersion>> found = new HashMap<>();
+            for (Release release : view.head().versions().coming()) {
+                Optional<MissingVersion> missing = contracts.prepare(release, view::state);
+                if (missing.isPresent() && !missing.equals(verdicts.get(release))) {
+                    LOG.warn("{}", missing.get().suggestion());
+                }
+                found.put(release, missing);
+            }
+            verdicts = found;
+            seen = view.head().versions();
+        }
+        contracts.dropUnused(chain.head());
+    }
+
+    private void announceOnce() {
+        nextTry = Long.MAX_VALUE;
+        CompletableFuture.supplyAsync(this::announce, thread)
+                .thenCompose(sent -> sent)
+                .whenComplete((sent, fault) -> {
+                    if (fault != null) {
+                        LOG.warn("a version could not be announced; it is tried again: {}", fault.getMessage());
+                    }
+                    nextTry = clock.steady() + (fault == null ? 0 : RETRY_MS);
+                });
     }
 
     /** Corrects the first release about which the ledger says something else of this validator than is so. */
@@ -130,21 +174,17 @@ final class ReleaseWatch {
             StateReads state = view::state;
             ValidatorSet validators = view.head().epochInfo().config().validators();
             for (Release release : view.head().versions().coming()) {
+                Optional<MissingVersion> missing = verdicts.get(release);
+                if (missing == null) {
+                    continue; // released a moment ago
+                }
                 RegistryContract.Progress progress =
                         RegistryState.progress(state.of(RegistryContract.ID), release.name());
-                boolean carries = contracts.carries(release);
-                Bytes schema = contracts
-                        .find(release.name(), release.version())
-                        .map(contract -> contract.ref().schema())
-                        .orElse(Bytes.EMPTY);
-                boolean supplies = carries && !progress.hasSchema();
+                boolean carries = missing.isEmpty();
                 for (Signer key : keys) {
                     if (validators.indexOf(key.publicKey()).isPresent()
-                            && (supplies || carries != progress.carriers().contains(key.publicKey()))) {
-                        Transaction body = transaction(
-                                view,
-                                key,
-                                new RegistryContract.Announce(release, carries, supplies ? schema : Bytes.EMPTY));
+                            && carries != progress.carriers().contains(key.publicKey())) {
+                        Transaction body = transaction(view, key, new RegistryContract.Announce(release, carries));
                         return CompletableFuture.supplyAsync(() -> TransactionCodec.sign(body, List.of(key)), thread)
                                 .thenCompose(signed -> admission.submit(signed, Optional.empty()))
                                 .thenApply(SubmitResult::resultOrThrow);
@@ -162,7 +202,7 @@ final class ReleaseWatch {
                 .place(0, AccountValidator.nextSequence(view::state, account, 0))
                 .validUntil(
                         Instant.ofEpochMilli(clock.now() + Math.min(VALID_MS, limits.maxTransactionLifetimeMs() / 2)))
-                .call(RegistryContract.ID, contracts.codec(call.getClass()).encode(call))
+                .call(RegistryContract.ID, RegistryState.encode(call))
                 .resourceLimit(limits.maxResourceLimit())
                 .build();
     }

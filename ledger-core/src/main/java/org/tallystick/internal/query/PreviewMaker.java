@@ -15,6 +15,8 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.governance.MembershipPreview;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Execution;
@@ -59,7 +61,16 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
         List<String> sentences = proposal.calls().stream()
                 .map(call -> describe(call, withValues))
                 .toList();
-        return new Preview(proposal, time, reader, sentences, obstacle, changes, validators);
+        return new Preview(proposal, time, reader, sentences, obstacle, changes, validators, releases(proposal));
+    }
+
+    private List<Preview.CodeReview> releases(Proposal proposal) {
+        ReleaseReview review = new ReleaseReview(view.head().versions(), view::state);
+        return proposal.calls().stream()
+                .flatMap(call -> RegistryState.release(call).stream())
+                .filter(release -> release.code().isPresent())
+                .map(release -> review.of(release, reader))
+                .toList();
     }
 
     private Optional<ContractSchema> schema(String contract) {
@@ -99,6 +110,9 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
     private void describe(HashedKey hashed, Optional<Bytes> after, List<ValueChange> changes)
             throws MalformedException {
         StateKey key = hashed.key();
+        if (key.space().equals(RegistryContract.ID.name()) && RegistryState.holdsCode(key.key())) {
+            return; // the hash stands for the bytes, wherever they are kept
+        }
         Optional<Bytes> before = Optional.ofNullable(view.state(hashed));
         Optional<SchemaDecoder> decoder = Optional.of(key.space())
                 .filter(space -> !space.isEmpty())

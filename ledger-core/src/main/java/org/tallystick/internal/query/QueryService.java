@@ -45,6 +45,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
@@ -121,8 +122,22 @@ public final class QueryService {
         }
     }
 
-    public CarriedContracts contracts() {
-        return contracts;
+    /** The code with a hash: of the genesis, or released or completely uploaded as of the last final block. */
+    public CompletableFuture<Optional<ContractCode>> code(Hash hash) {
+        return read(() -> {
+            try (ChainView view = chain.view()) {
+                return contracts.code(hash, view::state);
+            }
+        });
+    }
+
+    /** What a release of code would meet after the last final block. */
+    public CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader) {
+        return read(ofContracts, () -> {
+            try (ChainView view = chain.view()) {
+                return new ReleaseReview(view.head().versions(), view::state).of(code, reader);
+            }
+        });
     }
 
     public CompletableFuture<QueryResult> query(Optional<AccountId> reader, ContractId id, Bytes request) {

@@ -21,9 +21,6 @@ import org.tallystick.schema.ContractSchema;
  * the keys of {@link StateKeys}, so each can be proven. Nothing is ever removed.
  */
 public final class SchemaHistory {
-    /** The most versions of one contract, so that their list fits a value of the state. */
-    public static final int MAX_VERSIONS = 1_000;
-
     private static final int ROW_BYTES = Integer.BYTES + Long.BYTES + Hash.SIZE;
 
     private SchemaHistory() {}
@@ -57,7 +54,14 @@ public final class SchemaHistory {
         return schemas;
     }
 
-    /** Reads a schema of the state, which was checked before it got there. */
+    /** The schemas of all versions as the state has them, the oldest first; no bytes for a version without records. */
+    public static List<Bytes> texts(StateReads state, ContractId contract) {
+        return versions(state, contract).stream()
+                .map(version -> schema(state, contract, version.version()).orElse(Bytes.EMPTY))
+                .toList();
+    }
+
+    /** Reads a schema that the ledger has accepted. */
     public static ContractSchema parse(Bytes json) {
         try {
             return ContractSchema.parse(json.toUtf8());

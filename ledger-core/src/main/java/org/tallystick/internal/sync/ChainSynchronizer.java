@@ -109,7 +109,7 @@ public final class ChainSynchronizer {
     private boolean graceRuns; // on the thread
     private long lastId; // on the thread
     private volatile long credible;
-    private boolean mayJoin; // on the thread; whether a new node may begin with a snapshot
+    private boolean mayJoin = true; // on the thread; whether a new node may begin with a snapshot
     private boolean mayJoinAgain = true; // on the thread; whether one may be tried where blocks are gone
     private volatile boolean blocksRemoved;
     private volatile SnapshotDownloader joiner;
@@ -121,7 +121,6 @@ public final class ChainSynchronizer {
         this.statuses = new PeerTaskQueue(thread, MAX_STATUSES_PER_PEER, Long.MAX_VALUE); // one may come once only
         this.news = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_NEWS);
         this.answers = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_ANSWERS);
-        this.mayJoin = tools.chain().head().height() == 0;
         this.line = new ImportPipeline(tools, thread, this::isFinal, plan, this::passOver, this::fetch);
     }
 
@@ -214,7 +213,9 @@ public final class ChainSynchronizer {
         if (joiner != null) {
             return;
         }
-        boolean begins = mayJoin && own == 0 && target > tools.limits().snapshotGap();
+        boolean begins = mayJoin
+                && (own == 0 || tools.limits().skipsHistory())
+                && target > Math.max(own, tools.limits().snapshotGap());
         boolean beginsAnew =
                 blocksRemoved && mayJoinAgain && line.isIdle() && tools.limits().snapshotGap() < Long.MAX_VALUE;
         if ((begins || beginsAnew || trust.checkpointAhead().isPresent())

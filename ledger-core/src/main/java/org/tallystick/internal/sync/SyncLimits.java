@@ -11,8 +11,9 @@ import org.tallystick.proof.Checkpoint;
  * @param bytesAPart fetched blocks are made final together up to the next certificate after this size in bytes: until a
  *     block is final, reads of the state search the changes of every one below it
  * @param checkpoint a node below it imports no blocks, only a snapshot that it proves
+ * @param skipsHistory whether the node looks for a snapshot first although it has blocks, as it cannot execute the next one
  */
-public record SyncLimits(long snapshotGap, long bytesAPart, Optional<Checkpoint> checkpoint) {
+public record SyncLimits(long snapshotGap, long bytesAPart, Optional<Checkpoint> checkpoint, boolean skipsHistory) {
     private static final long USUAL_PART = 1 << 20;
 
     public SyncLimits {
@@ -23,12 +24,17 @@ public record SyncLimits(long snapshotGap, long bytesAPart, Optional<Checkpoint>
 
     /** Without a checkpoint. */
     public SyncLimits(long snapshotGap, long bytesAPart) {
-        this(snapshotGap, bytesAPart, Optional.empty());
+        this(snapshotGap, bytesAPart, Optional.empty(), false);
     }
 
     /** The same with a checkpoint, or without. */
     public SyncLimits with(Optional<Checkpoint> trusted) {
-        return new SyncLimits(snapshotGap, bytesAPart, trusted);
+        return new SyncLimits(snapshotGap, bytesAPart, trusted, skipsHistory);
+    }
+
+    /** The same for a node that takes any snapshot above its last block. */
+    public SyncLimits skippingHistory() {
+        return new SyncLimits(1, bytesAPart, checkpoint, true);
     }
 
     /** With parts of the usual size. */

@@ -42,11 +42,11 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryContract.Announce;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -181,29 +181,43 @@ class RemovalTest {
     @Test
     void onlyAnAnnouncementThatChangesSomethingEntersABlock() throws ContractRevert {
         AccountId validator = bench.account("ede votes");
-        Bytes schema = Bytes.utf8("{}");
-        Bytes junk = Bytes.utf8("x".repeat(60_000));
-        Release release = new Release("later", 1, Hash.ZERO, Sha256.hash(schema), 1_000);
-        assertInvalid(() -> bench.call(validator, new Announce(release, true, schema)));
+        Release release = Release.protocol(2, 1_000);
+        assertInvalid(() -> bench.call(validator, new Announce(release, true)));
         decide(release);
 
-        assertInvalid(() -> bench.call(clerk, new Announce(release, true, junk)));
-        assertInvalid(() -> bench.call(validator, new Announce(release, true, junk)));
-        assertInvalid(() -> bench.call(validator, new RegistryContract.CancelRelease("later")));
-        assertInvalid(() -> send(validator, new Announce(release, true, schema), body -> body.resourceLimit(1)));
+        assertInvalid(() -> bench.call(clerk, new Announce(release, true)));
+        assertInvalid(() -> bench.call(validator, new RegistryContract.CancelRelease(release.name())));
+        assertInvalid(() -> send(validator, new Announce(release, true), body -> body.resourceLimit(1)));
         for (int round = 0; round < 2; round++) {
-            bench.call(validator, new Announce(release, true, schema));
-            assertInvalid(() -> bench.call(validator, new Announce(release, true, schema)));
-            bench.call(validator, new Announce(release, false, Bytes.EMPTY));
+            bench.call(validator, new Announce(release, true));
+            assertInvalid(() -> bench.call(validator, new Announce(release, true)));
+            bench.call(validator, new Announce(release, false));
         }
-        bench.call(validator, new Announce(release, true, Bytes.EMPTY));
-        assertInvalid(() -> bench.call(validator, new Announce(release, false, Bytes.EMPTY)));
+        bench.call(validator, new Announce(release, true));
+        assertInvalid(() -> bench.call(validator, new Announce(release, false)));
+    }
+
+    @Test
+    void onlyGovernorsUploadAndTheirVotesKeepTheirOwnRoom() throws ContractRevert {
+        Bytes bytes = Bytes.wrap(new byte[RegistryContract.UploadPart.MAX_BYTES]);
+        Call<?> part = new RegistryContract.UploadPart(Hash.ZERO, ContractCode.MAX_BYTES, 0, bytes);
+        assertInvalid(() -> bench.call(clerk, part));
+        decide(new RemoveAccount("breda", breda));
+
+        assertThatThrownBy(() -> {
+                    for (long sent = 0; sent <= QuotaRecords.RESERVED_BYTES_PER_DAY; sent += bytes.size()) {
+                        bench.call(breda, part);
+                        bench.call(breda, new RegistryContract.RemoveUpload(breda, Hash.ZERO));
+                    }
+                })
+                .hasMessageContaining("the room for code");
+        bench.call(breda, new GovernanceContract.Withdraw());
     }
 
     @Test
     void withoutMembersAWrongAnnouncementReverts() {
         ContractBench open = new ContractBench(genesis, new RegistryContract());
-        Announce announce = new Announce(new Release("later", 1, Hash.ZERO, Hash.ZERO, 0), true, Bytes.EMPTY);
+        Announce announce = new Announce(Release.protocol(2, 0), true);
 
         assertReverts("WrongSender", () -> open.call(open.account("clerk"), announce));
         assertReverts("UnknownRelease", () -> open.call(open.account("ede votes"), announce));

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.GovernedBench;
 import org.tallystick.contract.StateReader;
@@ -25,15 +24,15 @@ import org.tallystick.contract.registry.RegistryContract.Released;
 import org.tallystick.contract.registry.RegistryContract.UnknownRelease;
 import org.tallystick.contract.registry.RegistryContract.WrongSender;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
 
 /** In an open network, where every announcement enters a block. */
 class RegistryContractTest extends GovernedBench {
     private static final RegistryContract REGISTRY = new RegistryContract();
-    private static final Bytes SCHEMA = Bytes.utf8("{}");
     private static final long FAR_AHEAD = 1_000;
     private static final int MAX_COMING = 16;
     private static final Release NOTES = release("notes", 1);
@@ -45,8 +44,27 @@ class RegistryContractTest extends GovernedBench {
         super(founding("assen", "breda", "cuijk", "ede").openNetwork().contract(TokenContract.ID, 1), REGISTRY);
     }
 
+    /** The registry does not look into classes. */
+    private static ContractCode code(String name, int version) {
+        return new ContractCode(
+                new ContractId(name),
+                version,
+                Bytes.EMPTY,
+                "Main",
+                Bytes.EMPTY,
+                new TreeMap<>(Map.of("Main", Bytes.EMPTY)));
+    }
+
     private static Release release(String name, int version) {
-        return new Release(name, version, Hash.ZERO, Sha256.hash(SCHEMA), FAR_AHEAD);
+        return Release.of(code(name, version)).from(FAR_AHEAD);
+    }
+
+    private void uploadAndRelease(String name, int version) throws ContractRevert {
+        ContractCode code = code(name, version);
+        Bytes encoded = code.encode();
+        AccountId governor = account("council");
+        bench.call(governor, new RegistryContract.UploadPart(code.hash(), encoded.size(), 0, encoded));
+        decide(release(name, version));
     }
 
     private Progress progress() throws ContractRevert {
@@ -62,7 +80,7 @@ class RegistryContractTest extends GovernedBench {
     void onlyTheGovernorsReleaseAndCancel() throws ContractRevert {
         assertReverts(new WrongSender(), assen, NOTES);
 
-        decide(NOTES);
+        uploadAndRelease("notes", 1);
 
         assertThat(bench.events()).contains(new Released(NOTES));
         assertReverts(new WrongSender(), assen, new CancelRelease(NOTES.name()));
@@ -71,12 +89,12 @@ class RegistryContractTest extends GovernedBench {
 
     @Test
     void aReleaseIsNewerThanTheVersionInForceAndWaitsForTheOneBeforeIt() throws ContractRevert {
-        assertReverts(new NotNewer(1), () -> decide(release("token", 1)));
+        assertReverts(new NotNewer(1), () -> decide(Release.builtIn(TokenContract.ID)));
 
-        decide(release("token", 2));
+        uploadAndRelease("notes", 2);
 
-        assertReverts(new ReleaseUnderWay(2), () -> decide(release("token", 3)));
-        assertThat(bench.query(new AllVersions()).versionOf("token")).isEqualTo(1);
+        assertReverts(new ReleaseUnderWay(2), () -> uploadAndRelease("notes", 3));
+        assertThat(bench.query(new AllVersions()).versionOf("notes")).isZero();
     }
 
     @Test
@@ -92,29 +110,32 @@ class RegistryContractTest extends GovernedBench {
 
     @Test
     void aContractWhoseStateNodesReadIsAtMostAddedAndNeverReplaced() throws ContractRevert {
-        assertReverts(new PartOfProtocol("members"), () -> decide(release("members", 1)));
-        assertReverts(new PartOfProtocol("attachments"), () -> decide(release("attachments", 2)));
+        assertReverts(new PartOfProtocol("members"), () -> decide(Release.builtIn(Genesis.MEMBERS_CONTRACT)));
+        assertReverts(
+                new PartOfProtocol("attachments"), () -> decide(new Release("attachments", 2, Optional.empty(), 0)));
+        assertReverts(new PartOfProtocol("attachments"), () -> uploadAndRelease("attachments", 1));
 
-        decide(release("attachments", 1));
+        Release attachments = Release.builtIn(new ContractId("attachments"));
+        decide(attachments);
 
-        assertThat(bench.events()).contains(new Released(release("attachments", 1)));
+        assertThat(bench.events()).contains(new Released(attachments));
     }
 
     @Test
     void aLimitedNumberOfVersionsCanBeComing() throws ContractRevert {
-        decide(IntStream.range(0, MAX_COMING)
-                .mapToObj(number -> release("contract" + number, 1))
-                .toArray(Call<?>[]::new));
+        for (int number = 0; number < MAX_COMING; number++) {
+            uploadAndRelease("contract" + number, 1);
+        }
 
         assertReverts(new RegistryFull(), () -> decide(NOTES));
     }
 
     @Test
-    void aCancelledReleaseLeavesNoAnnouncementAndNoSchema() throws ContractRevert {
+    void aCancelledReleaseLeavesNoAnnouncementAndNoCode() throws ContractRevert {
         Map<Bytes, Bytes> before = bench.state();
         assertReverts(new UnknownRelease(NOTES.name()), () -> decide(new CancelRelease(NOTES.name())));
-        decide(NOTES);
-        bench.call(assen, new Announce(NOTES, true, SCHEMA));
+        uploadAndRelease("notes", 1);
+        bench.call(assen, new Announce(NOTES, true));
 
         decide(new CancelRelease(NOTES.name()));
 
@@ -124,34 +145,31 @@ class RegistryContractTest extends GovernedBench {
 
     @Test
     void onlyAVotingKeyAnnouncesAndOnlyExactlyWhatWasReleased() throws ContractRevert {
-        decide(NOTES);
+        uploadAndRelease("notes", 1);
 
-        assertReverts(new WrongSender(), account("assen"), new Announce(NOTES, true, SCHEMA));
-        assertReverts(new UnknownRelease(NOTES.name()), assen, new Announce(release(NOTES.name(), 2), true, SCHEMA));
+        assertReverts(new WrongSender(), account("assen"), new Announce(NOTES, true));
+        assertReverts(new UnknownRelease(NOTES.name()), assen, new Announce(release(NOTES.name(), 2), true));
     }
 
     @Test
-    void eachValidatorCountsOnceAndOnlyTheReleasedSchemaIsKept() throws ContractRevert {
-        decide(NOTES);
+    void eachValidatorCountsOnce() throws ContractRevert {
+        uploadAndRelease("notes", 1);
 
-        bench.call(assen, new Announce(NOTES, true, Bytes.utf8("another schema")));
-        assertThat(progress().hasSchema()).isFalse();
-        bench.call(assen, new Announce(NOTES, true, SCHEMA));
-        bench.call(breda, new Announce(NOTES, true, Bytes.EMPTY));
+        bench.call(assen, new Announce(NOTES, true));
+        bench.call(assen, new Announce(NOTES, true));
+        bench.call(breda, new Announce(NOTES, true));
 
-        assertThat(progress())
-                .isEqualTo(new Progress(List.of(key("assen votes"), key("breda votes")), true, List.of()));
-        assertThat(RegistryState.schema(state(), NOTES.name())).contains(SCHEMA);
+        assertThat(progress()).isEqualTo(new Progress(List.of(key("assen votes"), key("breda votes")), List.of()));
     }
 
     @Test
     void aValidatorTakesItsAnnouncementBackAndAtMostTwoWithdrawalsAreRecorded() throws ContractRevert {
-        decide(NOTES);
-        bench.call(breda, new Announce(NOTES, false, Bytes.EMPTY));
+        uploadAndRelease("notes", 1);
+        bench.call(breda, new Announce(NOTES, false));
 
         for (int round = 0; round < 3; round++) {
-            bench.call(assen, new Announce(NOTES, true, Bytes.EMPTY));
-            bench.call(assen, new Announce(NOTES, false, Bytes.EMPTY));
+            bench.call(assen, new Announce(NOTES, true));
+            bench.call(assen, new Announce(NOTES, false));
         }
 
         assertThat(progress().carriers()).isEmpty();
@@ -159,16 +177,14 @@ class RegistryContractTest extends GovernedBench {
     }
 
     @Test
-    void aCarrierHasNewsOnlyWhileItCanSupplyTheMissingSchema() throws ContractRevert {
-        Announce withSchema = new Announce(NOTES, true, SCHEMA);
-        Announce without = new Announce(NOTES, true, Bytes.EMPTY);
-        decide(NOTES);
-        bench.call(assen, without);
+    void onlyAnAnnouncementThatChangesSomethingIsNews() throws ContractRevert {
+        Announce announce = new Announce(NOTES, true);
+        uploadAndRelease("notes", 1);
+        assertThat(isNews(announce)).isTrue();
 
-        assertThat(isNews(without)).isFalse();
-        assertThat(isNews(withSchema)).isTrue();
-        bench.call(breda, withSchema);
-        assertThat(isNews(withSchema)).isFalse();
+        bench.call(assen, announce);
+
+        assertThat(isNews(announce)).isFalse();
         assertThat(RegistryState.isNews(state(), key("assen votes"), Bytes.utf8("no call")))
                 .isFalse();
     }

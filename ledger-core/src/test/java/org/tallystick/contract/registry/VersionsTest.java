@@ -12,18 +12,20 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class VersionsTest {
-    private static final Hash FINGERPRINT = Sha256.hash(Bytes.utf8("code"));
+    private static final Hash CODE = Sha256.hash(Bytes.utf8("code"));
     private static final InForce TOKEN = new InForce("token", 1, Optional.empty(), 1);
-    private static final Release NEXT_NOTES = new Release("notes", 2, FINGERPRINT, Hash.ZERO, 10);
+    private static final Release NEXT_NOTES = new Release("notes", 2, Optional.of(CODE), 10);
     private static final Release NEXT_PROTOCOL = Release.protocol(2, 10);
     private static final Versions VERSIONS = new Versions(
-            List.of(new InForce("notes", 1, Optional.empty(), 1), TOKEN), List.of(NEXT_NOTES, NEXT_PROTOCOL));
+            List.of(new InForce("notes", 1, Optional.empty(), 1), TOKEN),
+            List.of(NEXT_NOTES, NEXT_PROTOCOL),
+            List.of());
 
     @Test
     void anActivatedReleaseReplacesOnlyItsOwnContract() {
         Versions after = VERSIONS.activate(NEXT_NOTES, 12);
 
-        assertThat(after.inForce()).containsExactly(TOKEN, new InForce("notes", 2, Optional.of(FINGERPRINT), 12));
+        assertThat(after.inForce()).containsExactly(TOKEN, new InForce("notes", 2, Optional.of(CODE), 12));
         assertThat(after.coming()).containsExactly(NEXT_PROTOCOL);
     }
 
@@ -31,13 +33,13 @@ class VersionsTest {
     void anActivatedProtocolIsNoContract() {
         Versions after = VERSIONS.activate(NEXT_PROTOCOL, 12);
 
-        assertThat(after).isEqualTo(new Versions(VERSIONS.inForce(), List.of(NEXT_NOTES)));
+        assertThat(after).isEqualTo(new Versions(VERSIONS.inForce(), List.of(NEXT_NOTES), List.of()));
         assertThat(after.versionOf(Release.PROTOCOL)).isZero();
     }
 
     @Test
     void aReleaseHasTheIdOfAContractAndNoNegativeHeight() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new Release("No id", 1, FINGERPRINT, Hash.ZERO, 0));
+        assertThatIllegalArgumentException().isThrownBy(() -> new Release("No id", 1, Optional.of(CODE), 0));
         assertThatIllegalArgumentException().isThrownBy(() -> Release.protocol(2, -1));
     }
 }

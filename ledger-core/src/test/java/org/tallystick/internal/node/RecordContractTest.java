@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -40,7 +39,6 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.ContractRef;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
@@ -214,29 +212,8 @@ class RecordContractTest {
                 .isEqualTo(new Bell().codec().schema());
     }
 
-    /** The same name and version with another call. */
-    public static final class OtherBell extends RecordContract {
-        /** Rings. */
-        public record Strike(long times) implements Call<Void> {}
-
-        /** The rule. */
-        public OtherBell() {
-            super("bell", 1);
-            act(Strike.class, (ring, context) -> {});
-        }
-    }
-
     @Test
-    void aNodeWithOtherRecordsOrAnUnknownProtocolDoesNotOpen() {
-        SoloLedger others = new SoloLedger()
-                .contract(new OtherBell())
-                .listed(List.of(
-                        new TokenContract().ref(),
-                        new ContractRef(
-                                new ContractId("bell"), 1, new Bell().ref().schema())));
-        assertThatExceptionOfType(LedgerException.class)
-                .isThrownBy(others::open)
-                .withMessageContaining("bell version 1 has other records here than on the ledger");
+    void aNodeWithAnUnknownProtocolDoesNotOpen() {
         assertThatExceptionOfType(LedgerException.class)
                 .isThrownBy(new SoloLedger()
                         .parameters(Parameters.DEFAULT.toBuilder().protocol(99).build())::open)

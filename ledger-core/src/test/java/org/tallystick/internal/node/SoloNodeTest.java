@@ -331,10 +331,11 @@ class SoloNodeTest {
                 full.verifier(),
                 full.limits(),
                 full.syncLimits(),
-                full.runtime());
+                full.runtime(),
+                full.code());
         assertThatThrownBy(() -> SoloLedger.open(lacking, Retention.ARCHIVE))
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("odd version 1");
+                .hasMessageContaining("version 1 of odd, which is not built in, without its code");
     }
 
     @Test
@@ -354,7 +355,8 @@ class SoloNodeTest {
                 full.verifier(),
                 full.limits(),
                 full.syncLimits(),
-                full.runtime());
+                full.runtime(),
+                full.code());
         assertThatThrownBy(() -> SoloLedger.open(failing, Retention.ARCHIVE)).isInstanceOf(NoClassDefFoundError.class);
         assertThat(open(solo).ready()).as("the store is free").succeedsWithin(Duration.ofSeconds(30));
     }

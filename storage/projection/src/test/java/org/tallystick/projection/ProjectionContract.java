@@ -438,7 +438,7 @@ abstract class ProjectionContract implements DerivedRowsContract {
                 .open()) {
             call(ledger, new Pets.Dog(3));
             inStep(ledger);
-            Town.decide(ledger, ledger.governance().release(new MorePets(), 0));
+            Town.release(ledger, new MorePets());
             await().until(() -> ledger.state().schemas().get("pets").schema().version() == 2);
             call(ledger, new MorePets.Cat("old", 4));
             inStep(ledger);

@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerGovernance;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
@@ -29,6 +30,7 @@ import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -79,7 +81,7 @@ public final class Town {
                 .contract(AccessContract.ID, 1)
                 .contract(AccountsContract.ID, 1)
                 .contract(AttachmentsContract.ID, 1);
-        LedgerBuilder builder = Ledger.builder();
+        LedgerBuilder builder = Ledger.builder().governor(id(MUNICIPALITY));
         Stream.concat(Stream.of(new Grants()), Stream.of(more)).forEach(contract -> {
             genesis.contract(contract.ref());
             builder.contract(contract);
@@ -101,6 +103,14 @@ public final class Town {
         CallResult<?> result = ledger.account(MUNICIPALITY).call(call).join();
         result.resultOrThrow();
         return result.receiptOrThrow();
+    }
+
+    /** The municipality uploads a version, and both governors release it. */
+    public static void release(Ledger ledger, Contract<?> contract) {
+        ContractCode code = LedgerGovernance.codeOf(contract);
+        decide(
+                ledger,
+                ledger.governance().upload(ledger.account(MUNICIPALITY), code).join());
     }
 
     /** Both governors decide on calls. */

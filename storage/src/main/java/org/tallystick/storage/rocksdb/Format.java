@@ -55,8 +55,9 @@ record Format(int layout, int schema, Hash chainId) {
             throw new StorageException(
                     StorageException.Kind.WRONG_CHAIN,
                     directory + " holds chain " + chainId + ", not " + expected.chainId
-                            + "; open it with the genesis it was created with, or use another directory: another genesis, also with other"
-                            + " contracts, is another ledger");
+                            + "; open it with the genesis it was created with, or use another directory: another genesis, also with"
+                            + " contracts that were edited or compiled otherwise, is another ledger. Keep a genesis in a file"
+                            + " (GenesisFile), and change contracts by a release");
         }
         if (schema != expected.schema) {
             throw new StorageException(

@@ -22,7 +22,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -46,11 +45,11 @@ final class Attacks implements AutoCloseable {
     private static final int ANNOUNCED_BODY_BYTES = 280_000;
     private static final int WITHHELD_BODY_BYTES = 80_000;
     private static final int JSON_DEPTH = 100_000;
-    private static final int ANNOUNCE_BYTES = 65_000;
+    private static final int UPLOAD_BYTES = 60_000;
     private static final int NOTE_RANDOM_BYTES = 2_250;
 
     // The staff's accounts sign for several attacks. Each attack has its own lanes, so that they do not collide.
-    private static final int ANNOUNCE_LANE = 1;
+    private static final int UPLOAD_LANE = 1;
     private static final int BULKY_LANE = 2;
     private static final int FIRST_ANONYMOUS_GAP_LANE = 300;
     private static final int FIRST_MEMBER_GAP_LANE = 600;
@@ -185,12 +184,12 @@ final class Attacks implements AutoCloseable {
     /** Its own node is bound by no gateway, and passes all that it accepts on to the others. */
     private void startAsMemberAtItsOwnNode() {
         Ledger node = consortium.node(hostile);
-        Release release = new Release("grants", 2, Hash.ZERO, Hash.ZERO, 1_000_000);
         floodFromStaff(
-                "member: failing Announce of 65,000 bytes",
+                "member: upload of 60,000 bytes without being a governor",
                 perSecond(20),
-                ANNOUNCE_LANE,
-                number -> new RegistryContract.Announce(release, true, Bytes.wrap(random(ANNOUNCE_BYTES))));
+                UPLOAD_LANE,
+                number ->
+                        new RegistryContract.UploadPart(Hash.ZERO, UPLOAD_BYTES, 0, Bytes.wrap(random(UPLOAD_BYTES))));
         floodFromStaff("member: calls that fill blocks and state", perSecond(100), BULKY_LANE, this::bulky);
         repeat(
                 "member: gossip behind a gap",

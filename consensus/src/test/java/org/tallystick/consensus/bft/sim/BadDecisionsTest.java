@@ -20,11 +20,9 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
-import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.testkit.sim.Scenario;
@@ -104,6 +102,11 @@ class BadDecisionsTest {
         assertThat(approve(propose(0, calls))).isEqualTo(DONE);
     }
 
+    private void upload(ContractCode code) {
+        assertThat(amidFaults(governor(0), SimContracts.parts(code).toArray(Call<?>[]::new)))
+                .allMatch(Receipt::succeeded);
+    }
+
     private static AccessContract.Grant grant(String role, Signer to, String scope) {
         return new AccessContract.Grant(new AccessContract.Holder(role, id(to), scope), AccessContract.Terms.UNLIMITED);
     }
@@ -117,9 +120,9 @@ class BadDecisionsTest {
         return caller.query(new RegistryContract.AllVersions()).versionOf("counter");
     }
 
-    private void restart(int machine, boolean upToDate) {
+    private void restart(int machine, boolean consents) {
         cluster.crash(machine);
-        cluster.machine(machine).setUpToDate(upToDate);
+        cluster.machine(machine).setConsent(consents);
         cluster.start(machine);
     }
 
@@ -153,6 +156,8 @@ class BadDecisionsTest {
 
     @Test
     void ofTwoProposalsThatExcludeEachOtherTheSecondWaits() {
+        upload(SimContracts.code(2));
+        upload(SimContracts.code(3));
         GovernanceContract.Approve first = propose(0, SimContracts.release(2, 1_000));
         GovernanceContract.Approve second = propose(1, SimContracts.release(3, 0));
 
@@ -166,50 +171,47 @@ class BadDecisionsTest {
     }
 
     @Test
-    void aVersionThatAMinorityCarriesWaitsAndANodeThatLosesItTakesItsWordBack() {
+    void aVersionWaitsUntilAQuorumConsents() {
         restart(2, false);
         restart(3, false);
+        upload(SimContracts.code(2));
         decide(SimContracts.release(2, 0));
         assertThat(counterVersion()).isEqualTo(1);
-        restart(1, false);
-        assertThat(counterVersion()).isEqualTo(1);
-        restart(2, true);
-        assertThat(counterVersion()).isEqualTo(1);
-        assertThat(caller.offer(alice, new RegistryContract.Announce(SimContracts.release(2, 0), true, Bytes.EMPTY)))
+        assertThat(caller.offer(alice, new RegistryContract.Announce(SimContracts.release(2, 0), true)))
                 .asString()
                 .contains("NOT_ADMITTED");
 
         restart(3, true);
         assertThat(counterVersion()).isEqualTo(2);
-        assertThat(cluster.machine(1).ledger().health().toString()).contains("VersionMissing");
-        restart(1, true);
+        assertThat(cluster.machine(2).ledger().health().code()).isEqualTo("VersionNeeded");
+        restart(2, true);
         assertThat(call(alice, new SimCounter.Count())).isEqualTo(DONE);
     }
 
     @Test
-    void aVersionWithAnotherFingerprintIsNotAnnounced() {
-        Release carried = SimContracts.release(2, 0);
-        decide(new Release("counter", 2, Hash.ZERO, carried.schema(), 0));
+    void codeThatFailsToLoadIsNeverAnnounced() {
+        ContractCode second = SimContracts.code(2);
+        ContractCode lying = new ContractCode(
+                second.id(),
+                2,
+                second.schema(),
+                second.mainClass(),
+                SimContracts.code(3).settings(),
+                second.classes());
+        upload(lying);
+        decide(Release.of(lying));
 
-        assertThat(caller.offer(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(carried, true, Bytes.EMPTY)))
+        assertThat(caller.offer(SimCrypto.MOCK.validator(0), new RegistryContract.Announce(Release.of(second), true)))
                 .asString()
                 .contains("NOT_ADMITTED");
         assertThat(counterVersion()).isEqualTo(1);
-        assertThat(cluster.running()
-                        .get(0)
-                        .ledger()
-                        .health()
-                        .warningsOf(Health.MissingVersion.class)
-                        .get(0)
-                        .suggestion())
-                .contains("Version 2 of counter", "other code");
-
-        decide(
-                new RegistryContract.CancelRelease("counter"),
-                new Release("counter", 2, carried.fingerprint(), Sha256.hash(Bytes.utf8("a forged schema")), 0));
-        assertThat(counterVersion()).isEqualTo(1);
         assertThat(caller.query(new RegistryContract.ProgressOf("counter")).carriers())
                 .isEmpty();
+        assertThat(cluster.running().get(0).ledger().health().warningsOf(Health.MissingVersion.class))
+                .singleElement()
+                .extracting(Health.MissingVersion::suggestion)
+                .asString()
+                .contains("Version 2 of counter", "cannot be loaded", "but is version 3");
     }
 
     @Test

@@ -114,7 +114,7 @@ public record TownNode(
                 .clock(clock)
                 .snapshotSyncAbove(Long.MAX_VALUE) // the indexes need every block
                 .contract(new Entitlement())
-                .contract(secondVersion())
+                .contract(secondVersion()) // the operator has reviewed it: consent to exactly this code
                 .contract(new Casework())
                 .holdFor(Casework.TOWN)
                 .attachments(

@@ -61,7 +61,6 @@ final class GovernanceCommands {
                 "  epoch                              a new epoch, so a restored node votes"
             })
     static final class ProposeCalls implements Remote {
-        private static final long AT_ONCE = 0; // as the height of a release
         private static final String ADMIT_ON_PURPOSE = "move it on purpose with propose call members";
         private static final String SEAT_ON_PURPOSE = "give it a seat of this name with propose call governance";
 
@@ -116,7 +115,10 @@ final class GovernanceCommands {
             }
             String changeAndArgumentCount = words.get(0) + " " + (words.size() - 1);
             return switch (changeAndArgumentCount) {
-                case "release 1" -> List.of(ledger.governance().release(highestVersion(node, words.get(1)), AT_ONCE));
+                case "release 1" ->
+                    List.of(ledger.governance()
+                            .upload(signing.at(node), LedgerGovernance.codeOf(highestVersion(node, words.get(1))))
+                            .get());
                 case "admit 1" -> admission(ledger, card(words));
                 case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(words), ledger)));
                 case "replace 2" ->

@@ -2,14 +2,21 @@ package org.tallystick.node.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.Subscription;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 
 /**
@@ -33,11 +40,32 @@ record Decisions(List<PrivateKey> governors, Duration timeout) {
         }
     }
 
+    /** Uploads and releases a version, and waits until it is in force on the node. */
+    ContractCode release(Ledger node, Contract<?> contract) {
+        ContractCode code = LedgerGovernance.codeOf(contract);
+        Release release = inTime(node.governance().upload(node.account(governors.get(0)), code));
+        CompletableFuture<Void> inForce = new CompletableFuture<>();
+        try (Subscription blocks = node.chain().subscribe(node.head().height() + 1, block -> {
+            if (node.query(new RegistryContract.AllVersions()).join().versionOf(release.name()) >= release.version()) {
+                inForce.complete(null);
+            }
+        })) {
+            blocks.ended()
+                    .whenComplete((ended, fault) -> inForce.completeExceptionally(new IllegalStateException(
+                            "the node has stopped before " + code + " came into force", fault)));
+            decide(node, release);
+            inTime(inForce);
+        }
+        return code;
+    }
+
+    private <T> T inTime(CompletableFuture<T> answer) {
+        return answer.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).join();
+    }
+
     /** The deciding vote succeeds even if the decided calls revert; only an event tells. */
     private <R> R vote(AccountClient governor, Call<R> vote) {
-        CallResult<R> result = governor.call(vote)
-                .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .join();
+        CallResult<R> result = inTime(governor.call(vote));
         R answer = result.resultOrThrow();
         for (Event event : result.events()) {
             if (event instanceof GovernanceContract.Postponed) {

@@ -17,12 +17,14 @@ import java.util.stream.IntStream;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerGovernance;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
@@ -61,6 +63,7 @@ public final class LocalCluster implements AutoCloseable {
     private final Genesis genesis;
     private final Optional<ConsensusEngine> engine;
     private final List<Contract<?>> contracts;
+    private final boolean hasSeparateOperators;
     private final Duration timeout;
     private final PortReservations ports;
     private final StartedNodes started;
@@ -73,6 +76,7 @@ public final class LocalCluster implements AutoCloseable {
                 .filter(chosen -> chosen.name().equals(genesis.engine()))
                 .or(() -> BuiltInEngines.named(genesis.engine()));
         this.contracts = List.copyOf(builder.contracts);
+        this.hasSeparateOperators = builder.hasSeparateOperators;
         this.timeout = builder.timeout;
         this.ports = ports;
         this.started = new StartedNodes(file.names(), timeout);
@@ -131,15 +135,13 @@ public final class LocalCluster implements AutoCloseable {
 
     /**
      * Starts a node in a process of its own, and returns at once; a node that runs is stopped first. The node logs to {@code
-     * node.log} in its directory. It needs a built-in engine, and makes its contracts with their constructors without parameters.
-     *
-     * @throws IllegalArgumentException if a contract has no such constructor
+     * node.log} in its directory. It needs a built-in engine, and accepts all code that the governors release.
      */
     public ChildJvm spawn(int index) {
         stop(index);
         AtomicReference<NodeProgress> progress = new AtomicReference<>(NodeProgress.STARTING);
         try {
-            ChildJvm child = SpawnedNodeMain.command(directory(index), contracts)
+            ChildJvm child = SpawnedNodeMain.command(directory(index))
                     .onLine(line -> NodeProgress.parse(line).ifPresent(progress::set))
                     .start(argumentsOf(index));
             started.add(index, new StartedNode.Spawned(child, () -> Optional.of(progress.get())));
@@ -212,18 +214,39 @@ public final class LocalCluster implements AutoCloseable {
      * @throws java.util.concurrent.CompletionException if a governor's call has no outcome within the timeout
      */
     public void decide(Call<?>... calls) {
-        Ledger first = nodes().stream()
+        decideThrough(firstNode(), calls);
+    }
+
+    private Ledger firstNode() {
+        return nodes().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("a decision needs a node in this JVM; " + this));
-        decideThrough(first, calls);
     }
 
     /** The same as {@link #decide}, through a given node. */
     public void decideThrough(Ledger node, Call<?>... calls) {
-        List<PrivateKey> governors = IntStream.range(0, file.governors().size())
-                .mapToObj(this::governorKey)
-                .toList();
-        new Decisions(governors, timeout).decide(node, calls);
+        decisions().decide(node, calls);
+    }
+
+    /**
+     * Uploads a contract or a new version of one, has the governors release it, and blocks until it is in force on the first node
+     * in this JVM. Throws as {@link #decide} and {@link LedgerGovernance#upload}.
+     */
+    public ContractCode release(Contract<?> contract) {
+        return releaseThrough(firstNode(), contract);
+    }
+
+    /** The same as {@link #release}, through a given node. */
+    public ContractCode releaseThrough(Ledger node, Contract<?> contract) {
+        return decisions().release(node, contract);
+    }
+
+    private Decisions decisions() {
+        return new Decisions(
+                IntStream.range(0, file.governors().size())
+                        .mapToObj(this::governorKey)
+                        .toList(),
+                timeout);
     }
 
     /**
@@ -262,6 +285,9 @@ public final class LocalCluster implements AutoCloseable {
                 .transport(NettyTransport.listen(address(index)).bootstrap(peers));
         engine.ifPresent(builder::engine);
         contracts.forEach(builder::contract);
+        if (!hasSeparateOperators) {
+            builder.acceptDecidedCode();
+        }
         if (genesis.lists(AttachmentsContract.ID)) {
             builder.attachments(FileAttachmentStore.at(directory(index).resolve("attachments")), vault(index));
         }
@@ -368,6 +394,7 @@ public final class LocalCluster implements AutoCloseable {
         private final Path directory;
         private final ClusterPlan plan = new ClusterPlan();
         private final List<Contract<?>> contracts = new ArrayList<>();
+        private boolean hasSeparateOperators;
         private Duration timeout = DEFAULT_TIMEOUT;
 
         private Builder(Path directory) {
@@ -419,7 +446,7 @@ public final class LocalCluster implements AutoCloseable {
             return this;
         }
 
-        /** Lists a contract of the application in the genesis, and installs it on all nodes. */
+        /** Puts a contract's code into the genesis of a new cluster, and gives all nodes its typed client. */
         public Builder contract(Contract<?> contract) {
             contracts.add(contract);
             return genesis(genesis -> genesis.contract(contract.ref()));
@@ -433,6 +460,12 @@ public final class LocalCluster implements AutoCloseable {
         /** Adds any change of the genesis, such as {@code Genesis.Builder::closedNetwork}. Changes apply in their order. */
         public Builder genesis(Consumer<Genesis.Builder> change) {
             plan.genesisChanges.add(change);
+            return this;
+        }
+
+        /** Each node in this JVM runs only code to which its own operator consents. Without this call: all that is released. */
+        public Builder separateOperators() {
+            hasSeparateOperators = true;
             return this;
         }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreDamage;
@@ -13,10 +14,13 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.attachment.HolderSetup;
 import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Genesis.GenesisAccount;
@@ -38,6 +42,8 @@ public final class SoloLedger {
     private final List<Contract<?>> contracts = new ArrayList<>(List.of(new TokenContract()));
     private Optional<List<ContractRef>> listed = Optional.empty();
     private final List<GenesisAccount> accounts = new ArrayList<>();
+    private final List<ContractRef> withCode = new ArrayList<>();
+    private CodePolicy policy = CodePolicy.DEFAULT;
     private Storage storage = new InMemoryStorage();
     private Parameters parameters = Parameters.DEFAULT;
     private MempoolLimits limits = MempoolLimits.DEFAULT;
@@ -48,10 +54,30 @@ public final class SoloLedger {
     private boolean hasAbsentValidator;
     private Optional<Governance> governance = Optional.empty();
 
-    /** Adds a contract, which the genesis lists. */
+    /** Adds a contract that the genesis lists without code, and that runs from the host's classes; so it may spy on the node. */
     public SoloLedger contract(Contract<?> contract) {
         contracts.add(contract);
         return this;
+    }
+
+    /** Adds a contract whose code stands in the genesis, as the public API has it. */
+    public SoloLedger code(ContractCode value) {
+        withCode.add(ContractRef.of(value));
+        return this;
+    }
+
+    /** Sets the typed clients and the operator's consent to code. */
+    public SoloLedger policy(CodePolicy value) {
+        policy = value;
+        return this;
+    }
+
+    /** How a genesis lists a contract that runs from the host's classes. */
+    public static ContractRef withoutCode(Contract<?> contract) {
+        Bytes schema = contract.asRecords()
+                .map(records -> Bytes.utf8(records.codec().schema().toJson()))
+                .orElse(Bytes.EMPTY);
+        return new ContractRef(contract.id(), contract.version(), schema);
     }
 
     /** Sets what the genesis lists, instead of the contracts that the node has. */
@@ -137,7 +163,11 @@ public final class SoloLedger {
                 false,
                 List.of(),
                 parameters,
-                listed.orElseGet(() -> contracts.stream().map(Contract::ref).toList()).stream()
+                listed
+                        .orElseGet(
+                                () -> Stream.concat(contracts.stream().map(SoloLedger::withoutCode), withCode.stream())
+                                        .toList())
+                        .stream()
                         .sorted((a, b) -> a.id().compareTo(b.id()))
                         .toList(),
                 accounts,
@@ -157,7 +187,8 @@ public final class SoloLedger {
                 new MockVerifier(),
                 limits,
                 syncLimits,
-                runtime);
+                runtime,
+                policy);
     }
 
     /** Opens it. */

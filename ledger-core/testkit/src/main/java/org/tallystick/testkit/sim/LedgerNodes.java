@@ -46,7 +46,7 @@ public final class LedgerNodes implements SimNodes {
     /** Opens a node that may keep attachments. */
     Ledger open(Parts parts, Optional<HolderSetup> holder) {
         List<Contract<?>> contracts = new ArrayList<>(List.of(tokens.apply(parts.machine()), governance));
-        SimContracts.further(parts.upToDate()).stream()
+        SimContracts.further().stream()
                 .filter(contract -> parts.genesis().lists(contract.id()))
                 .forEach(contracts::add);
         return SoloLedger.open(
@@ -64,7 +64,8 @@ public final class LedgerNodes implements SimNodes {
                         (name, uncaught) -> {
                             parts.runtime().setUncaught(uncaught);
                             return parts.runtime();
-                        }),
+                        },
+                        SimContracts.policy(parts.consents())),
                 Retention.ARCHIVE,
                 holder);
     }

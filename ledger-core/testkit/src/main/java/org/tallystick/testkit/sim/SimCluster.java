@@ -201,7 +201,7 @@ public final class SimCluster {
         return nodes.open(new SimNodes.Parts(
                 machine.number(),
                 checks.isHonest(machine.number()),
-                machine.isUpToDate(),
+                machine.consents(),
                 genesis,
                 SimCrypto.nodeKey(keys),
                 voteKeys(keys),
@@ -394,7 +394,7 @@ public final class SimCluster {
                         && failed.failure() instanceof Health.Failure.Diverged other
                         && other.what().equals("final block")) {
                     checks.diverged(other.height());
-                } else if (machine.isUpToDate() || !(failed.failure() instanceof Health.Failure.VersionMissing)) {
+                } else {
                     checks.violation("n" + machine.number() + " has failed: " + failed.failure());
                 }
             }

@@ -1,21 +1,30 @@
 package org.tallystick.testkit.sim;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.api.LedgerGovernance;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.internal.execution.ContractFingerprint;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.node.CodePolicy;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 import org.tallystick.testkit.MockVerifier;
 
 /** The contracts of simulated ledgers. */
@@ -23,9 +32,9 @@ public final class SimContracts {
     /** The highest version of {@link SimCounter}. */
     public static final int LAST_VERSION = 3;
 
-    private static final List<SimCounter> COUNTERS = IntStream.rangeClosed(1, LAST_VERSION)
-            .mapToObj(version -> new SimCounter(new SimCounter.Settings(version)))
-            .toList();
+    /** So small that code needs several parts. */
+    private static final int PART_BYTES = 2_048;
+
     private static final List<RecordContract> FIRST = Stream.concat(
                     BuiltInContracts.with(new GovernanceContract()).stream(), Stream.of(counter(1)))
             .toList();
@@ -33,26 +42,59 @@ public final class SimContracts {
 
     private SimContracts() {}
 
-    static SimCounter counter(int version) {
-        return COUNTERS.get(version - 1);
+    /** Packaged and loaded at first use, once for all nodes and runs: loaded code has no state. */
+    private static final class Counters {
+        static final List<ContractCode> CODE = IntStream.rangeClosed(1, LAST_VERSION)
+                .mapToObj(version -> LedgerGovernance.codeOf(counter(version)))
+                .toList();
+        static final Map<ContractCode, Contract<?>> LOADED =
+                CODE.stream().collect(Collectors.toUnmodifiableMap(code -> code, LoadedCode::load));
+    }
+
+    private static SimCounter counter(int version) {
+        return new SimCounter(new SimCounter.Settings(version));
+    }
+
+    /** The code of a version of the counter. */
+    public static ContractCode code(int version) {
+        return Counters.CODE.get(version - 1);
     }
 
     /** What a node of a closed network has beside the contracts for tokens and governance. */
-    static List<RecordContract> further(boolean upToDate) {
-        return Stream.concat(FIRST.stream(), COUNTERS.stream().skip(upToDate ? 1 : LAST_VERSION))
-                .filter(contract -> !(contract instanceof TokenContract || contract instanceof GovernanceContract))
+    static List<RecordContract> further() {
+        return FIRST.stream()
+                .filter(contract -> !(contract instanceof TokenContract
+                        || contract instanceof GovernanceContract
+                        || contract instanceof SimCounter))
                 .toList();
+    }
+
+    /** Of an operator who accepts all that the governors decide, or nothing. */
+    static CodePolicy policy(boolean consents) {
+        return new CodePolicy(
+                List.of(CALLED.of(SimCounter.Count.class)), Optional.empty(), Set.of(), consents, SimContracts::load);
+    }
+
+    private static Contract<?> load(ContractCode code) {
+        return Counters.LOADED.containsKey(code) ? Counters.LOADED.get(code) : LoadedCode.load(code);
     }
 
     /** The release of a version of the counter. */
     public static Release release(int version, long height) {
-        SimCounter counter = counter(version);
-        return new Release(
-                counter.id().name(),
-                version,
-                ContractFingerprint.of(counter),
-                Sha256.hash(counter.ref().schema()),
-                height);
+        return Release.of(code(version)).from(height);
+    }
+
+    /** The calls that upload some code, in order. */
+    public static List<RegistryContract.UploadPart> parts(ContractCode code) {
+        Bytes encoded = code.encode();
+        Hash hash = code.hash();
+        return IntStream.iterate(0, offset -> offset < encoded.size(), offset -> offset + PART_BYTES)
+                .mapToObj(offset -> new RegistryContract.UploadPart(
+                        hash,
+                        encoded.size(),
+                        offset,
+                        encoded.slice(offset, Math.min(PART_BYTES, encoded.size() - offset))))
+                .toList();
     }
 
     /** A call of a built-in contract or of the counter. */

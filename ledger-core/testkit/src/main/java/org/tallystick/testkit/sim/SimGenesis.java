@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountRecord;
+import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
@@ -39,7 +40,7 @@ final class SimGenesis {
         if (members > 0) {
             genesis.closedNetwork()
                     .contract(AccountsContract.ID, AccountsContract.VERSION)
-                    .contract(SimContracts.counter(1).ref());
+                    .contract(ContractRef.of(SimContracts.code(1)));
             Stream.concat(
                             IntStream.range(0, members).mapToObj(crypto::account),
                             Stream.of(SimOperators.clerkKey(crypto, 0)))

@@ -25,6 +25,8 @@ import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.contract.ConfigChanges;
 import org.tallystick.model.AccountId;
@@ -238,7 +240,11 @@ public final class SimGovernors {
                 .findFirst();
         if (open.isEmpty()) {
             Proposal proposal = Proposal.of(epoch, Instant.ofEpochMilli(now() + LIFETIME_MS), calls);
-            send(machine, 0, new GovernanceContract.Propose(proposal));
+            if (changes.get(0) instanceof Release release && release.code().isPresent()) {
+                uploadOrPropose(machine, release, proposal);
+            } else {
+                send(machine, 0, new GovernanceContract.Propose(proposal));
+            }
             return;
         }
         for (int i = 0; i < threshold; i++) {
@@ -263,6 +269,22 @@ public final class SimGovernors {
                                 open.get().proposer(), open.get().id()));
             }
         }
+    }
+
+    /** Sends the next part of the code, so far as this node knows; the proposal once all are there. */
+    private void uploadOrPropose(SimMachine machine, Release release, Proposal proposal) {
+        SimRuntime life = machine.runtime();
+        AccountId uploader = SimClient.accountId(signer(cluster.crypto(), 0));
+        machine.ledger().query(new RegistryContract.UploadsOf(uploader)).thenAccept(uploads -> {
+            int sent = uploads.stream()
+                    .filter(upload -> release.code().equals(Optional.of(upload.code())))
+                    .mapToInt(RegistryContract.Upload::parts)
+                    .sum();
+            List<RegistryContract.UploadPart> parts = SimContracts.parts(SimContracts.code(release.version()));
+            if (life.isAlive()) {
+                send(machine, 0, sent < parts.size() ? parts.get(sent) : new GovernanceContract.Propose(proposal));
+            }
+        });
     }
 
     /** A coming validator's node gives its word, if it is up; it may be behind, then the contract rejects it. */

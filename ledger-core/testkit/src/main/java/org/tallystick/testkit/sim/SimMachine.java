@@ -5,7 +5,7 @@ import org.tallystick.api.Ledger;
 
 /** A machine of the cluster: disk and clock, which stay, and the node that runs on it now, if one does. */
 public final class SimMachine {
-    private boolean upToDate = true;
+    private boolean consents = true;
     private final int number;
     private final int identity;
     private final SimDisk disk;
@@ -99,12 +99,12 @@ public final class SimMachine {
         ledger = null;
     }
 
-    /** Sets whether the nodes that start here from now on have all versions of the contracts. */
-    public void setUpToDate(boolean value) {
-        upToDate = value;
+    /** Sets whether the nodes that start here from now on accept all code that the governors release. */
+    public void setConsent(boolean value) {
+        consents = value;
     }
 
-    boolean isUpToDate() {
-        return upToDate;
+    boolean consents() {
+        return consents;
     }
 }

@@ -36,7 +36,7 @@ public interface SimNodes {
      *
      * @param machine its number
      * @param honest whether nobody else has its keys
-     * @param upToDate whether it has all versions of the contracts
+     * @param consents whether its operator accepts all code that the governors release
      * @param genesis the ledger
      * @param nodeKey names it on the network
      * @param voteKeys sign its votes, whichever the ledger lists for it
@@ -50,7 +50,7 @@ public interface SimNodes {
     record Parts(
             int machine,
             boolean honest,
-            boolean upToDate,
+            boolean consents,
             Genesis genesis,
             PrivateKey nodeKey,
             List<Signer> voteKeys,

@@ -15,6 +15,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 
@@ -109,30 +110,38 @@ public final class SimOperators {
         });
     }
 
-    /** Lets connections follow admissions, and installs a missing version: when a node has stopped for it, seldom before. */
+    /** Lets connections follow admissions, and consents to code: when a node has stopped for it, seldom before. */
     private void watch() {
         cluster.scheduler().after(LOOK, this::watch);
         cluster.network().linksChanged(false);
         for (SimMachine machine : cluster.running()) {
-            if (machine.isUpToDate()) {
+            if (machine.consents()) {
                 continue;
             }
             Health health = machine.ledger().health();
-            if ((health instanceof Health.Failed failed && failed.failure() instanceof Health.Failure.VersionMissing)
-                    || (health instanceof Health.Stalled stalled
-                            && stalled.report() instanceof Health.StallReport.VersionNeeded)
-                    || (!health.warningsOf(Health.MissingVersion.class).isEmpty() && chance.nextInt(20) == 0)) {
-                install(cluster, machine);
+            if (health instanceof Health.Stalled stalled
+                    && stalled.report() instanceof Health.StallReport.VersionNeeded) {
+                install(cluster, machine); // a simulated node has one runtime, so it cannot resume by itself
                 cluster.start(machine.number());
+            } else if (!health.warningsOf(Health.MissingVersion.class).isEmpty() && chance.nextInt(20) == 0) {
+                Hash code = health.warningsOf(Health.MissingVersion.class)
+                        .get(0)
+                        .code()
+                        .orElseThrow();
+                machine.runtime()
+                        .enter(
+                                SimTrace.Kind.SUBMIT,
+                                machine.number(),
+                                () -> machine.ledger().governance().acceptCode(code));
             }
         }
     }
 
-    /** Stops the node of a machine that lacks versions, and installs them. */
+    /** Stops the node of a machine whose operator withholds consent, and gives it for the next start. */
     static void install(SimCluster cluster, SimMachine machine) {
-        if (!machine.isUpToDate()) {
+        if (!machine.consents()) {
             cluster.crash(machine.number());
-            machine.setUpToDate(true);
+            machine.setConsent(true);
         }
     }
 

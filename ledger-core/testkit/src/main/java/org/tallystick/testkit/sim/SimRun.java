@@ -72,7 +72,7 @@ public final class SimRun {
         scenario.faults().stream()
                 .filter(planned ->
                         planned.fault().name().equals("upgrade-contract") && cluster.isHonest(planned.machine()))
-                .forEach(planned -> cluster.machine(planned.machine()).setUpToDate(false));
+                .forEach(planned -> cluster.machine(planned.machine()).setConsent(false));
         workload = new SimWorkload(cluster, scenario.accounts(), scenario.lanes(), scenario.pause(), chance.nextLong());
         if (scenario.rogue()) {
             workload.addRogue(cluster, ROGUE_PAUSE, chance.nextLong());

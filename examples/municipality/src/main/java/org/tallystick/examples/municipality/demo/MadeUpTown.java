@@ -18,6 +18,7 @@ import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
@@ -229,6 +230,11 @@ public final class MadeUpTown implements AutoCloseable {
     /** Three of the four governors agree. */
     void decide(Call<?>... calls) {
         cluster.decideThrough(ledger, calls);
+    }
+
+    /** One governor uploads a version, and three release it; returns when it is in force. */
+    void release(Contract<?> contract) {
+        cluster.releaseThrough(ledger, contract);
     }
 
     /** The foundation's node. */

@@ -293,7 +293,7 @@ final class SchoolYear {
         Shopkeeper pool = folk.shops.get(1);
         Redeem late = folk.sale(pool, folk.coupon(purse.owner, 1), 1, town.now().minus(Duration.ofDays(21)));
         books.mustFail("TooLate", purse, 1, () -> folk.send(pool, late));
-        town.decide(town.ledger().governance().release(TownNode.secondVersion(), 0));
+        town.release(TownNode.secondVersion());
         TownClient.until(
                 "version 2", () -> Optional.of(pool.till().submit(late)).filter(JsonNode::isMissingNode));
         books.book(purse, pool.business().iban(), 1);

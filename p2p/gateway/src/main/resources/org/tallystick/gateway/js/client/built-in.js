@@ -10,8 +10,8 @@ const SCHEMA_HASHES = new Map([
   ['attachments', '57dddb68b8859c6a39b3f0ca2bb123ff82f615a395865033483d9c4fbef0c213'],
   ['batch', 'de2fc5c5fe39d95ded5a28f2a772bea7f4b98f3cee5d766ed42ec93108f70b68'],
   ['governance', 'b098903671c63dd8fc1da0317437423191ab5bbfb1b14f7c124797c817097187'],
-  ['members', '2daafd7cc5f4bd688bfd5d27db59f9e9c5975ff9c41f3c202b67c88f7975ea59'],
-  ['registry', '6dfeb55742b886fca94b1b479b4f842a76833a38b177c72f0681fe0886c31aeb'],
+  ['members', 'e56450e928a82ad84d81c761f939831d0b408e8b7b44bbf926b07cf266fad180'],
+  ['registry', '6f61afb85529f3d164a6f05a0838bf03f0d1faa32e9bd8465d52d129d689df7f'],
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
 

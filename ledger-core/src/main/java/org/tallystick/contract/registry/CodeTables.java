@@ -1,0 +1,178 @@
+package org.tallystick.contract.registry;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.StateValue;
+import org.tallystick.contract.registry.RegistryContract.AlreadyReleased;
+import org.tallystick.contract.registry.RegistryContract.CodeIncomplete;
+import org.tallystick.contract.registry.RegistryContract.CodeNotUploaded;
+import org.tallystick.contract.registry.RegistryContract.MalformedCode;
+import org.tallystick.contract.registry.RegistryContract.PartKey;
+import org.tallystick.contract.registry.RegistryContract.ReleasedCode;
+import org.tallystick.contract.registry.RegistryContract.TooManyUploads;
+import org.tallystick.contract.registry.RegistryContract.UnexpectedPart;
+import org.tallystick.contract.registry.RegistryContract.Upload;
+import org.tallystick.contract.registry.RegistryContract.UploadPart;
+import org.tallystick.contract.registry.RegistryContract.Uploads;
+import org.tallystick.contract.registry.RegistryContract.WrongHash;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.codec.ContractCodeCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Hash;
+
+/**
+ * The code in the registry's state. Each governor uploads under keys of its own, so none can spoil another's upload. The last
+ * part is taken only if the whole has the stated hash, and a release takes the upload out of its governor's hands.
+ *
+ * @param uploads those that no release has taken
+ * @param parts of all uploads, released or not
+ * @param released the code that is coming or in force, by hash
+ */
+record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, StateMap<Hash, ReleasedCode> released) {
+    private static final int MAX_UPLOADS_OF_A_GOVERNOR = 8;
+    private static final int MAX_BYTES_OF_A_GOVERNOR = 4 * ContractCode.MAX_BYTES;
+
+    /** Only what former governors have left behind can make the list reach this. */
+    private static final int MAX_UPLOADS = MAX_UPLOADS_OF_A_GOVERNOR * Governance.MAX_GOVERNORS;
+
+    List<Upload> unreleased(StateReader state) {
+        return uploads.get(state).map(Uploads::all).orElse(List.of());
+    }
+
+    private Optional<Upload> find(StateReader state, AccountId uploader, Hash code) {
+        return unreleased(state).stream()
+                .filter(upload ->
+                        upload.uploader().equals(uploader) && upload.code().equals(code))
+                .findFirst();
+    }
+
+    /** Adds the next part to the sender's upload, which the first part begins. */
+    void append(UploadPart part, CallContext context) throws ContractRevert {
+        if (released.get(context, part.code()).isPresent()) {
+            throw new ContractRevert(new AlreadyReleased(part.code()));
+        }
+        List<Upload> all = new ArrayList<>(unreleased(context));
+        Upload before = find(context, context.sender(), part.code())
+                .orElse(new Upload(context.sender(), part.code(), part.size(), 0, 0));
+        if (part.size() != before.size() || part.offset() != before.received()) {
+            throw new ContractRevert(new UnexpectedPart(before.received(), before.size()));
+        }
+        if (!all.remove(before) && !hasRoom(all, before)) {
+            throw new ContractRevert(new TooManyUploads());
+        }
+        Upload after = before.with(part.bytes());
+        parts.put(context, before.key(before.parts()), part.bytes());
+        if (after.isComplete()) {
+            requireCode(join(context, after).orElseThrow(), part.code());
+        }
+        all.add(after);
+        uploads.set(context, new Uploads(all));
+    }
+
+    private static boolean hasRoom(List<Upload> all, Upload added) {
+        List<Upload> own = all.stream()
+                .filter(upload -> upload.uploader().equals(added.uploader()))
+                .toList();
+        int reserved = own.stream().mapToInt(Upload::size).sum();
+        return all.size() < MAX_UPLOADS
+                && own.size() < MAX_UPLOADS_OF_A_GOVERNOR
+                && reserved + added.size() <= MAX_BYTES_OF_A_GOVERNOR;
+    }
+
+    private static ContractCode requireCode(Bytes encoded, Hash stated) throws ContractRevert {
+        Hash found = Sha256.hash(encoded);
+        if (!found.equals(stated)) {
+            throw new ContractRevert(new WrongHash(stated, found));
+        }
+        try {
+            return ContractCodeCodec.decode(encoded);
+        } catch (MalformedException e) {
+            throw new ContractRevert(new MalformedCode(stated));
+        }
+    }
+
+    /** Empty if a part is missing, which only a reader outside a block can meet. */
+    private Optional<Bytes> join(StateReader state, Upload upload) {
+        CanonicalWriter whole = new CanonicalWriter(upload.size());
+        for (int index = 0; index < upload.parts(); index++) {
+            Optional<Bytes> part = parts.get(state, upload.key(index));
+            if (part.isEmpty()) {
+                return Optional.empty();
+            }
+            whole.raw(part.get());
+        }
+        return Optional.of(whole.toBytes());
+    }
+
+    /** Removes an upload that no release has taken. */
+    void remove(AccountId uploader, Hash code, CallContext context) throws ContractRevert {
+        Upload upload = find(context, uploader, code).orElseThrow(() -> new ContractRevert(new CodeNotUploaded(code)));
+        unlist(upload, context);
+        upload.keys().forEach(key -> parts.remove(context, key));
+    }
+
+    private void unlist(Upload upload, CallContext context) {
+        List<Upload> others = new ArrayList<>(unreleased(context));
+        others.remove(upload);
+        if (others.isEmpty()) {
+            context.delete(uploads.stateKey());
+        } else {
+            uploads.set(context, new Uploads(others));
+        }
+    }
+
+    /**
+     * Takes a complete upload for a release; the proposer's if there are several.
+     *
+     * @param approvers the governors that approved the release, the proposer first
+     */
+    ContractCode take(Hash code, List<AccountId> approvers, CallContext context) throws ContractRevert {
+        Upload upload = unreleased(context).stream()
+                .filter(candidate -> candidate.code().equals(code))
+                .max(Comparator.comparing(Upload::isComplete)
+                        .thenComparing(candidate -> approvers.indexOf(candidate.uploader()) == 0))
+                .orElseThrow(() -> new ContractRevert(new CodeNotUploaded(code)));
+        if (!upload.isComplete()) {
+            throw new ContractRevert(new CodeIncomplete(code, upload.received(), upload.size()));
+        }
+        unlist(upload, context);
+        released.put(context, code, new ReleasedCode(upload, approvers));
+        return requireCode(join(context, upload).orElseThrow(), code);
+    }
+
+    /** The code with a hash, released or completely uploaded. Never other bytes, even if the state changes meanwhile. */
+    Optional<ContractCode> read(StateReader state, Hash code) {
+        Optional<Bytes> encoded = released.get(state, code)
+                .map(ReleasedCode::upload)
+                .or(() -> unreleased(state).stream()
+                        .filter(upload -> upload.code().equals(code) && upload.isComplete())
+                        .findFirst())
+                .flatMap(upload -> join(state, upload));
+        try {
+            return encoded.isEmpty() ? Optional.empty() : Optional.of(requireCode(encoded.get(), code));
+        } catch (ContractRevert changedMeanwhile) {
+            return Optional.empty();
+        }
+    }
+
+    /** The keys in the state of released code; none for code of the genesis. */
+    List<Bytes> stateKeys(StateReader state, Hash code) {
+        List<Bytes> keys = new ArrayList<>();
+        released.get(state, code).ifPresent(found -> {
+            keys.add(released.stateKey(code));
+            found.upload().keys().forEach(key -> keys.add(parts.stateKey(key)));
+        });
+        return keys;
+    }
+}

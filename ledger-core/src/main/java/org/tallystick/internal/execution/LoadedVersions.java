@@ -1,0 +1,124 @@
+package org.tallystick.internal.execution;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
+
+/**
+ * The code that a node has loaded, by hash. This is the only way from bytes on the ledger to running classes, and it passes the
+ * operator's consent. Safe for use by several threads.
+ */
+public final class LoadedVersions {
+    private final Map<Hash, ContractCode> ofGenesis = new HashMap<>();
+    private final CodeConsent consent;
+    private final Function<ContractCode, Contract<?>> loader;
+    private final Map<Hash, Slot> slots = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    /**
+     * What came of a version. With neither part, the operator has not consented.
+     *
+     * @param problem why it cannot run here
+     */
+    record Attempt(Optional<Contract<?>> contract, Optional<String> problem) {
+        static final Attempt NO_CONSENT = new Attempt(Optional.empty(), Optional.empty());
+
+        static Attempt of(Contract<?> contract) {
+            return new Attempt(Optional.of(contract), Optional.empty());
+        }
+
+        static Attempt failed(String problem) {
+            return new Attempt(Optional.empty(), Optional.of(problem));
+        }
+    }
+
+    /** The lock under which a version is loaded once, so that loading one never delays the use of another. */
+    private static final class Slot {
+        private volatile Attempt result;
+    }
+
+    /** @param loader checks and loads code; throws a {@link RuntimeException} with the problems */
+    public LoadedVersions(Genesis genesis, CodeConsent consent, Function<ContractCode, Contract<?>> loader) {
+        this.consent = consent;
+        this.loader = loader;
+        for (ContractRef listed : genesis.contracts()) {
+            listed.code().ifPresent(code -> ofGenesis.put(listed.codeHash().orElseThrow(), code));
+        }
+    }
+
+    /** The code with a hash, from the genesis or a state. Runs nothing. */
+    public Optional<ContractCode> code(Hash hash, StateReads state) {
+        return Optional.ofNullable(ofGenesis.get(hash))
+                .or(() -> RegistryState.code(state.of(RegistryContract.ID), hash));
+    }
+
+    /** A version that is decided in a state. Blocks while it is loaded, unless it was before. */
+    Attempt obtain(String name, int version, Hash hash, StateReads state) {
+        Slot known = slots.get(hash);
+        if (known != null && known.result != null) {
+            return known.result;
+        }
+        if (closed) {
+            return Attempt.failed("the node is closed");
+        }
+        if (!ofGenesis.containsKey(hash)) {
+            Optional<List<AccountId>> approvers = RegistryState.approvers(state.of(RegistryContract.ID), hash);
+            if (approvers.isEmpty() || !consent.covers(name, version, hash, approvers.get())) {
+                return Attempt.NO_CONSENT;
+            }
+        }
+        return code(hash, state)
+                .map(code -> loadOnce(hash, code))
+                .orElse(Attempt.failed("its code has left the state"));
+    }
+
+    private Attempt loadOnce(Hash hash, ContractCode code) {
+        Slot slot = slots.computeIfAbsent(hash, unused -> new Slot());
+        synchronized (slot) {
+            if (slot.result == null) {
+                slot.result = load(code);
+            }
+        }
+        if (closed) {
+            slots.clear();
+        }
+        return slot.result;
+    }
+
+    /** An error of the machine, such as a lack of memory, is no verdict on the code: it is thrown and not remembered. */
+    private Attempt load(ContractCode code) {
+        try {
+            return Attempt.of(loader.apply(code));
+        } catch (RuntimeException e) {
+            return Attempt.failed(SafeText.line(String.valueOf(e.getMessage()), 1_000));
+        }
+    }
+
+    /** Drops all other versions, and with them their class loaders. */
+    void keepOnly(Set<Hash> needed) {
+        slots.keySet().retainAll(needed);
+    }
+
+    void close() {
+        closed = true;
+        slots.clear();
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+}

@@ -1,0 +1,62 @@
+package org.tallystick.internal.node;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.LedgerException;
+
+/**
+ * The application's own classes of contracts, which encode and decode for its typed client. A copy may be older or newer than
+ * the ledger's code. Immutable.
+ */
+final class HostCopies {
+    private final Map<Class<?>, ContractCodec> byRecord = new HashMap<>();
+    private final Map<ContractId, ContractCodec> newest = new HashMap<>();
+
+    /** @throws LedgerException when two contracts share a record, or one has the name of a built-in contract */
+    HostCopies(Genesis genesis, List<Contract<?>> natives, List<Contract<?>> copies) {
+        List<Contract<?>> all = new ArrayList<>(natives);
+        all.removeIf(contract -> !genesis.lists(RegistryContract.ID) && !genesis.lists(contract.id()));
+        all = ContractSet.withBatch(all);
+        for (Contract<?> copy : copies) {
+            if (!ReleaseRules.isBuiltIn(copy.id().name())) {
+                all.add(copy);
+            } else if (natives.stream().noneMatch(builtIn -> builtIn.getClass() == copy.getClass())) {
+                throw new LedgerException(copy.id() + " is the name of a built-in contract; give "
+                        + copy.getClass().getName() + " another");
+            }
+        }
+        all.sort(Comparator.comparingInt(Contract::version));
+        try {
+            ContractSet.byRecord(all).forEach((type, contract) -> byRecord.put(type, contract.codec()));
+        } catch (IllegalArgumentException e) {
+            throw new LedgerException(e.getMessage(), e);
+        }
+        all.forEach(contract -> contract.asRecords().ifPresent(records -> newest.put(contract.id(), records.codec())));
+    }
+
+    /** The records of the newest copy of a contract. */
+    Optional<ContractCodec> codec(ContractId contract) {
+        return Optional.ofNullable(newest.get(contract));
+    }
+
+    /** The records of the newest copy that has a class; throws {@link IllegalArgumentException} if none has. */
+    ContractCodec codec(Class<?> type) {
+        ContractCodec codec = byRecord.get(type);
+        if (codec == null) {
+            throw new IllegalArgumentException("the ledger lists no contract with " + type.getName()
+                    + ", or the application has not given it to LedgerBuilder.contract");
+        }
+        return codec;
+    }
+}

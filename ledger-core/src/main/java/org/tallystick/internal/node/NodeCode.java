@@ -1,0 +1,83 @@
+package org.tallystick.internal.node;
+
+import java.util.Optional;
+import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.MissingVersion;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.NodeId;
+import org.tallystick.spi.storage.LedgerStore;
+
+/** What a supervisor keeps about contract code from one node to the next. Safe for use by several threads. */
+final class NodeCode {
+    private final NodeConfig config;
+    private final HostCopies hostCopies;
+    private final OperatorConsent consent;
+    private final HistorySkip historySkip;
+
+    NodeCode(NodeConfig config) {
+        this.config = config;
+        this.hostCopies = new HostCopies(
+                config.genesis(), config.contracts(), config.code().hostCopies());
+        this.consent = new OperatorConsent(
+                config.code(), config.genesis(), new NodeId(config.nodeKey().publicKey()));
+        this.historySkip = new HistorySkip(config.syncLimits());
+    }
+
+    /**
+     * Loads the code in force for a node that is being opened.
+     *
+     * @throws LedgerException when code fails to load on a ledger without governors, who could replace it
+     */
+    CarriedContracts load(LedgerStore store, BlockState head) {
+        Genesis genesis = config.genesis();
+        LoadedVersions loaded =
+                new LoadedVersions(genesis, consent.with(store), config.code().loader());
+        CarriedContracts contracts = new CarriedContracts(genesis, config.contracts(), loaded, config.verifier());
+        boolean hasRegistry = genesis.lists(RegistryContract.ID);
+        Optional<MissingVersion> missing = contracts.missingAfter(head);
+        if (missing.isPresent() && !hasRegistry) {
+            throw new LedgerException("the code of " + missing.get().name() + " in the genesis cannot be loaded: "
+                    + missing.get().problem().orElse(""));
+        }
+        consent.warnOfEditedCopies((hasRegistry ? head.versions() : Versions.of(genesis)).inForce());
+        return contracts;
+    }
+
+    private static Optional<MissingVersion> stoppedFor(NodeParts node) {
+        return node.lifecycle().failure().orElse(null) instanceof Failure.VersionMissing stopped
+                ? Optional.of(stopped.missing())
+                : Optional.empty();
+    }
+
+    /** The version for whose acceptance a node has stopped. */
+    static Optional<MissingVersion> awaitedBy(NodeParts node) {
+        return stoppedFor(node).filter(MissingVersion::awaitsConsent);
+    }
+
+    /** Whether a node has stopped for lack of a version, and another in its place would get further. */
+    boolean shouldReplace(NodeParts node) {
+        boolean isAccepted = awaitedBy(node)
+                .flatMap(MissingVersion::code)
+                .filter(consent::hasAccepted)
+                .isPresent();
+        return isAccepted || (stoppedFor(node).isPresent() && historySkip.begins(node));
+    }
+
+    HostCopies hostCopies() {
+        return hostCopies;
+    }
+
+    OperatorConsent consent() {
+        return consent;
+    }
+
+    HistorySkip historySkip() {
+        return historySkip;
+    }
+}

@@ -1,0 +1,77 @@
+package org.tallystick.internal.query;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.api.Preview;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.contract.ReleaseRules;
+import org.tallystick.internal.schema.SchemaDifference;
+import org.tallystick.internal.schema.SchemaEvolution;
+import org.tallystick.internal.state.SchemaHistory;
+import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.schema.ContractSchema;
+
+/** Tells what speaks against code, and what it would change, from its bytes and a state. Runs none of it; may block. */
+record ReleaseReview(Versions versions, StateReads state) {
+    /** Why no node would run code, or the registry would revert its release; empty if neither. */
+    private List<String> problems(ContractCode code) {
+        String name = code.id().name();
+        List<String> problems = new ArrayList<>();
+        int inForce = versions.versionOf(name);
+        if (ReleaseRules.isBuiltIn(name)) {
+            problems.add(name + " is the name of a built-in contract; give yours another");
+        } else if (code.version() <= inForce) {
+            problems.add("version " + inForce + " is in force; give the contract the number " + (inForce + 1L));
+        } else {
+            problems.addAll(SchemaEvolution.problems(
+                    SchemaHistory.texts(state, code.id()), code.id(), code.version(), code.schema()));
+        }
+        versions.next(name)
+                .ifPresent(coming ->
+                        problems.add("version " + coming.version() + " is coming; wait for it, or cancel it"));
+        problems.addAll(LoadedCode.problems(code));
+        return problems;
+    }
+
+    /** For a release that names code. */
+    Preview.CodeReview of(Release release, Locale reader) {
+        ContractCode code = RegistryState.code(
+                        state.of(RegistryContract.ID), release.code().orElseThrow())
+                .orElse(null);
+        if (code == null) {
+            return new Preview.CodeReview(
+                    release, List.of(), List.of("the code is not on the ledger, so it was not checked"));
+        }
+        if (!release.isOf(code)) {
+            return new Preview.CodeReview(release, List.of(), List.of("the code is that of " + code));
+        }
+        return new Preview.CodeReview(release, difference(code, reader), problems(code));
+    }
+
+    /** For code that need not be on the ledger. */
+    Preview.CodeReview of(ContractCode code, Locale reader) {
+        return new Preview.CodeReview(Release.of(code), difference(code, reader), problems(code));
+    }
+
+    private List<String> difference(ContractCode code, Locale reader) {
+        try {
+            ContractSchema next = ContractSchema.parse(code.schema().toUtf8());
+            Optional<Bytes> json = SchemaHistory.schema(
+                    state, code.id(), versions.versionOf(code.id().name()));
+            return json.isEmpty()
+                    ? SchemaDifference.inWords(next, reader.getLanguage())
+                    : SchemaDifference.inWords(ContractSchema.parse(json.get().toUtf8()), next, reader.getLanguage());
+        } catch (MalformedException e) {
+            return List.of(); // a contract without records; else the problems say so
+        }
+    }
+}

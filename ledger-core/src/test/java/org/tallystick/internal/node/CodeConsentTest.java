@@ -1,0 +1,252 @@
+package org.tallystick.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.internal.node.FeeLedger.FIRST;
+import static org.tallystick.internal.node.FeeLedger.OWN;
+import static org.tallystick.internal.node.FeeLedger.SECOND;
+import static org.tallystick.internal.node.FeeLedger.STRANGER;
+import static org.tallystick.internal.node.FeeLedger.THIRD;
+import static org.tallystick.internal.node.FeeLedger.VALIDATOR;
+import static org.tallystick.internal.node.FeeLedger.code;
+import static org.tallystick.internal.node.FeeLedger.fee;
+import static org.tallystick.internal.node.FeeLedger.id;
+import static org.tallystick.internal.node.FeeLedger.until;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.RevertedException;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.internal.codec.GenesisJson;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.testkit.fees.Fee;
+import org.tallystick.testkit.fees.LimitedFee;
+import org.tallystick.testkit.node.SoloLedger;
+
+/** Which code a node runs, and what it does without its operator's consent. */
+@Timeout(120)
+class CodeConsentTest {
+    private final FeeLedger fees = new FeeLedger();
+    private final Hash ofGenesis = code(1, 1).hash();
+    private final ContractCode second = code(2, 5);
+
+    @AfterEach
+    void close() {
+        fees.close();
+    }
+
+    private long sell() {
+        return fees.call(STRANGER, new Fee.Sell(100));
+    }
+
+    @Test
+    void theCodeOfTheGenesisRunsWhateverSettingTheHostsCopyHas() {
+        fees.open(fees.policy(fee(1, 999)));
+
+        assertThat(sell()).isEqualTo(1);
+        assertThat(code(1, 999).hash()).isNotEqualTo(ofGenesis);
+    }
+
+    @Test
+    void noCodeRunsBeforeTheDecisionEvenWithConsent() {
+        Ledger ledger = fees.open(new CodePolicy(List.of(FIRST), Optional.empty(), Set.of(), true, fees::load));
+        var opened = ledger.governance().release(ledger.account(OWN), fee(2, 5)).join();
+        ledger.governance().preview(opened.proposal(), Locale.ENGLISH).join();
+        assertThat(sell()).isEqualTo(1);
+        assertThat(fees.loaded).containsExactly(ofGenesis);
+
+        fees.call(SECOND, new GovernanceContract.Approve(id(OWN), opened.id()));
+
+        fees.awaitVersion(2);
+        assertThat(sell()).isEqualTo(5);
+        assertThat(fees.loaded).containsExactly(ofGenesis, second.hash());
+    }
+
+    @Test
+    void theApprovalOfTheOwnGovernorIsConsent() {
+        fees.open();
+        fees.decide(SECOND, OWN, fees.upload(SECOND, second));
+
+        fees.awaitVersion(2);
+    }
+
+    @Test
+    void anApprovalThatWasTakenBackIsNoConsent() {
+        Ledger ledger = fees.open();
+        Proposal later = ledger.governance().proposal(fees.upload(SECOND, second));
+        long height = ledger.head().height() + 5;
+        Hash proposal = fees.call(SECOND, new GovernanceContract.Propose(later.from(height)));
+        fees.call(OWN, new GovernanceContract.Approve(id(SECOND), proposal));
+        fees.call(OWN, new GovernanceContract.Retract(id(SECOND), proposal));
+        while (ledger.head().height() < height) {
+            sell();
+        }
+        fees.call(THIRD, new GovernanceContract.Approve(id(SECOND), proposal));
+
+        assertThat(fees.awaitWarning().awaitsConsent()).isTrue();
+    }
+
+    @Test
+    void anOutvotedOperatorIsToldAndItsAcceptanceOutlastsARestart() {
+        Ledger ledger = fees.open();
+        fees.outvote(second);
+        assertThat(fees.awaitWarning().suggestion())
+                .contains(
+                        "Version 2 of fee",
+                        "executes no further block",
+                        second.hash().toHex(),
+                        "acceptCode");
+        assertThat(fees.loaded).containsExactly(ofGenesis);
+
+        ledger.governance().acceptCode(second.hash()).join();
+        fees.open();
+
+        fees.awaitVersion(2);
+        assertThat(sell()).isEqualTo(5);
+    }
+
+    @Test
+    void theOthersCannotForgeConsentByGivingTheNameToAnotherAccount() {
+        Ledger ledger = fees.open();
+        fees.decide(SECOND, THIRD, new Change.ReplaceGovernor(id(OWN), FeeLedger.governor("alone", STRANGER)));
+        until(() -> ledger.config().epoch() == 1);
+        fees.open();
+        fees.decide(STRANGER, SECOND, fees.upload(STRANGER, second));
+
+        assertThat(fees.awaitWarning().awaitsConsent()).isTrue();
+    }
+
+    @Test
+    void aGovernorThatTheOperatorNamesTakesThePlaceOfTheDefault() {
+        fees.open(new CodePolicy(List.of(FIRST), Optional.of(id(THIRD)), Set.of(), false));
+        fees.outvote(second);
+        fees.awaitVersion(2);
+
+        fees.decide(OWN, SECOND, fees.upload(OWN, code(3, 7)));
+        assertThat(fees.awaitWarning().version()).isEqualTo(3);
+    }
+
+    @Test
+    void theHostsCopyIsConsentToExactlyItsCodeAlsoOnceItIsReplaced() {
+        fees.open(fees.policy(fee(2, 6)));
+        fees.outvote(second);
+        fees.awaitWarning();
+
+        fees.open(fees.policy(fee(2, 5)));
+        fees.awaitVersion(2);
+
+        fees.open(fees.policy(fee(3, 7)));
+        assertThat(sell()).isEqualTo(5);
+    }
+
+    @Test
+    void aNodeWithoutConsentStopsAnswersReadsAndResumesWithoutARestart() {
+        Ledger running = fees.open();
+        sell();
+        Release release = fees.outvote(second);
+        running.account(VALIDATOR).call(new RegistryContract.Announce(release, true)); // in place of a quorum of others
+        until(() -> running.health().code().equals("VersionNeeded"));
+        assertThat(running.query(new Fee.Total()).join()).isEqualTo(1);
+
+        Ledger ledger = fees.reopenStopped();
+        assertThat(ledger.health().describe()).contains(second.hash().toHex());
+        assertThat(ledger.query(new Fee.Total()).join()).isEqualTo(1);
+        assertThat(fees.loaded).containsOnly(ofGenesis);
+
+        ledger.governance().acceptCode(second.hash()).join();
+        assertThat(sell()).isEqualTo(5);
+    }
+
+    @Test
+    void aValidatorThatCanNoLongerLoadTheCodeSaysWhyAndTakesItsWordBack() {
+        Ledger before = fees.open();
+        fees.decide(OWN, SECOND, fees.upload(OWN, second).from(1_000));
+        until(() -> carriers(before) == 1);
+
+        Ledger after = fees.open(new CodePolicy(List.of(), Optional.empty(), Set.of(), false, code -> {
+            if (code.equals(second)) {
+                throw new IllegalArgumentException("a later check refuses it");
+            }
+            return fees.load(code);
+        }));
+
+        assertThat(fees.awaitWarning().suggestion()).contains("cannot be loaded here: a later check refuses it");
+        until(() -> carriers(after) == 0);
+    }
+
+    private static int carriers(Ledger ledger) {
+        return ledger.query(new RegistryContract.ProgressOf("fee"))
+                .join()
+                .carriers()
+                .size();
+    }
+
+    @Test
+    void loadersOfReplacedVersionsAreDroppedAndCloseFreesTheRest() {
+        Ledger ledger = fees.open();
+        fees.release(second);
+        fees.release(code(3, 7));
+        assertThat(sell()).isEqualTo(7);
+        until(() -> reachableLoaders() == 1);
+
+        ledger.close();
+        until(() -> reachableLoaders() == 0);
+        assertThat(ledger.health()).isInstanceOf(Health.Closed.class);
+    }
+
+    private long reachableLoaders() {
+        System.gc();
+        return fees.loaders.stream().filter(loader -> loader.get() != null).count();
+    }
+
+    @Test
+    void anOlderCopySkipsNewEventsAndTellsNewReasonsInTheLedgersWords() {
+        Ledger ledger = fees.open();
+        fees.release(LedgerGovernance.codeOf(new LimitedFee()));
+
+        assertThat(ledger.account(STRANGER).call(new Fee.Sell(100)).join().events())
+                .containsExactly(new Fee.Paid(100, 0));
+        assertThatThrownBy(() -> fees.call(STRANGER, new Fee.Sell(501)))
+                .isInstanceOf(RevertedException.class)
+                .hasMessageContaining("At most 500 cents.");
+    }
+
+    @Test
+    void aGenesisWithoutClassesHasTheSameChainIdAndRunsNoNode() throws MalformedException {
+        Genesis genesis = fees.solo.genesis();
+        assertThat(GenesisJson.parse(GenesisJson.print(genesis))).isEqualTo(genesis);
+        assertThat(GenesisCodec.decode(GenesisCodec.encode(genesis))).isEqualTo(genesis.withoutClasses());
+        assertThat(GenesisCodec.chainId(genesis.withoutClasses())).isEqualTo(GenesisCodec.chainId(genesis));
+        assertThatThrownBy(() -> GenesisJson.parse(GenesisJson.print(genesis)
+                        .replace(ofGenesis.toHex(), second.hash().toHex())))
+                .hasMessageContaining("the code of fee has the hash " + ofGenesis);
+
+        assertThatThrownBy(fees.solo.listed(genesis.withoutClasses().contracts())::open)
+                .isInstanceOf(LedgerException.class)
+                .hasMessageContaining("a node needs the founders' genesis file");
+    }
+
+    @Test
+    void twoSettingsGiveTwoChains() {
+        assertThat(GenesisCodec.chainId(new SoloLedger().code(code(1, 1)).genesis()))
+                .isNotEqualTo(
+                        GenesisCodec.chainId(new SoloLedger().code(code(1, 999)).genesis()));
+    }
+}
