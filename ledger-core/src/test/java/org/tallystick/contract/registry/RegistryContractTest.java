@@ -114,6 +114,7 @@ class RegistryContractTest extends GovernedBench {
         assertReverts(
                 new PartOfProtocol("attachments"), () -> decide(new Release("attachments", 2, Optional.empty(), 0)));
         assertReverts(new PartOfProtocol("attachments"), () -> uploadAndRelease("attachments", 1));
+        assertReverts(new PartOfProtocol("batch"), () -> uploadAndRelease("batch", 2));
 
         Release attachments = Release.builtIn(new ContractId("attachments"));
         decide(attachments);

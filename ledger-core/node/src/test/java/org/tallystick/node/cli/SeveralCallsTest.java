@@ -43,7 +43,7 @@ class SeveralCallsTest {
                         Setting.DIRECTORY, directory.toString(),
                         Setting.LISTEN, "127.0.0.1:0",
                         Setting.DEVELOPMENT, "true"));
-        List<Contract<?>> contracts = List.of(new Notebook(), new Timer());
+        List<Contract<?>> contracts = List.of(new Notebook());
         Ledger ledger = settings.builder(contracts).open();
         ledger.ready().join();
         node = new RunningNode(ledger, settings, contracts);
@@ -86,9 +86,9 @@ class SeveralCallsTest {
 
     @Test
     void aStrayPlusAndACallThatMustStandAloneAreExplained() {
-        assertThat(run("call timer Ring +", Exit.USAGE)).contains("between two calls");
+        assertThat(run("call notebook WritePage page=3 text=a +", Exit.USAGE)).contains("between two calls");
         assertThat(run("propose + epoch", Exit.USAGE)).contains("between two calls");
-        assertThat(run("call timer Ring + registry CancelRelease name=x", Exit.USAGE))
+        assertThat(run("call notebook WritePage page=3 text=a + registry CancelRelease name=x", Exit.USAGE))
                 .contains("a transaction of its own");
     }
 
@@ -110,8 +110,12 @@ class SeveralCallsTest {
     }
 
     @Test
-    void theNodeMakesDueCallsWithoutLendingItsAccount() {
+    void theNodeMakesTheDueCallsOfAContractThatIsReleasedLaterWithoutLendingItsAccount() {
+        Ledger ledger = node.ledger();
+        ledger.governance().release(node.settings().client(ledger), new Timer()).join();
+
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> node.ledger().query(new Timer.Ringer()).join().equals(Optional.of(BatchContract.KEEPER)));
+                .until(() -> ledger.state().schemas().containsKey("timer")
+                        && run("query timer Ringer", Exit.OK).contains(BatchContract.KEEPER.toString()));
     }
 }
