@@ -7,7 +7,6 @@ module org.tallystick.testkit {
     requires com.google.protobuf;
     requires jdk.management;
     requires org.assertj.core;
-    requires org.objectweb.asm;
     requires static com.tngtech.archunit;
     requires static tools.jackson.databind;
 

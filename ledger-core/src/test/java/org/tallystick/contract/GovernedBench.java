@@ -3,20 +3,15 @@ package org.tallystick.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
-import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
@@ -29,18 +24,15 @@ import org.tallystick.testkit.MockSigner;
  */
 public abstract class GovernedBench {
     private static final String GOVERNOR = "council";
-    private static final Duration PROPOSAL_LIFETIME = Duration.ofMinutes(10);
 
     protected final ContractBench bench;
     protected final Genesis genesis;
-    private final List<RecordContract> contracts;
 
     /** Runs the governance contract and some others on a genesis. */
     protected GovernedBench(Genesis.Builder founding, RecordContract... others) {
         this.genesis = founding.build();
-        this.contracts = Stream.concat(Stream.of(others), Stream.of(new GovernanceContract()))
-                .toList();
-        this.bench = new ContractBench(genesis, contracts.toArray(RecordContract[]::new));
+        this.bench = new ContractBench(genesis, others);
+        bench.account(GOVERNOR); // so that the bench signs for it
     }
 
     /** Begins a genesis. A validator's node key has its name, and its voting key that name followed by " votes". */
@@ -72,22 +64,7 @@ public abstract class GovernedBench {
      * @throws ContractRevert with the reason of the call that reverts
      */
     protected final void decide(Call<?>... calls) throws ContractRevert {
-        AccountId governor = account(GOVERNOR);
-        List<EncodedCall> encoded = Stream.of(calls).map(this::encode).toList();
-        Proposal proposal = Proposal.of(0, bench.now().plus(PROPOSAL_LIFETIME), encoded);
-        Hash id = bench.call(governor, new GovernanceContract.Propose(proposal));
-        if (!bench.events().contains(new GovernanceContract.Executed(id))) {
-            // A proposal whose call reverts is only postponed; Execute passes the reason on.
-            bench.call(governor, new GovernanceContract.Execute(governor, id));
-        }
-    }
-
-    private EncodedCall encode(Call<?> call) {
-        RecordContract contract = contracts.stream()
-                .filter(candidate -> candidate.codec().types().contains(call.getClass()))
-                .findFirst()
-                .orElseThrow();
-        return new EncodedCall(contract.id().name(), contract.codec().encode(call));
+        bench.decide(calls);
     }
 
     /** The call that grants a role without a limit of time or amount. */

@@ -29,7 +29,7 @@ class BenchIsALedgerTest {
 
     private final Notes notes = new Notes();
     private final SoloLedger solo = new SoloLedger().contract(notes);
-    private final ContractBench bench = new ContractBench(solo.genesis(), new TokenContract(), notes);
+    private final ContractBench bench = NativeBench.of(solo.genesis(), new TokenContract(), notes);
     private final Random random = new Random(16);
     private final long[] sequences = new long[3];
     private Hash chainId;

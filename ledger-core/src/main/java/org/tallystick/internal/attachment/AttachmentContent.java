@@ -54,7 +54,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
                 .toList();
     }
 
-    Hash root() {
+    public Hash root() {
         return MerkleTree.root(leaves());
     }
 
@@ -202,7 +202,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
         return fields;
     }
 
-    Disclosure disclose(List<Part> fields, String name) {
+    public Disclosure disclose(List<Part> fields, String name) {
         int index = IntStream.range(0, lines.size())
                 .filter(candidate -> lines.get(candidate).name().equals(name)
                         && !lines.get(candidate).isBlob())

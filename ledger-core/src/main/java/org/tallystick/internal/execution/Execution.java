@@ -78,6 +78,7 @@ public final class Execution {
     private final BrakeLimits limits;
     private final long stepLimit;
     private long steps;
+    private Throwable lastThrown;
     private long used;
     private long receiptBytes;
     private long changedBytes;
@@ -258,6 +259,7 @@ public final class Execution {
 
     private Outcome outcome(SignedTransaction signed, ContractCallContext call, ResourceMeter meter, Brake brake) {
         Transaction body = signed.body();
+        lastThrown = null;
         Optional<Contract<?>> contract = contracts.find(body.contract());
         if (contract.isEmpty()) {
             return new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT);
@@ -275,13 +277,17 @@ public final class Execution {
                             ? ContractSet.run(contract.get(), body.call(), call)
                             : brake.run(() -> ContractSet.run(contract.get(), body.call(), call)));
         } catch (ContractRevert rejection) {
+            lastThrown = rejection;
             outcome = reverted(body.contract(), rejection);
         } catch (ResourceMeter.Exhausted e) {
+            lastThrown = e;
             outcome = new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES);
         } catch (Exception e) { // a checked one too, which not every compiler rejects
+            lastThrown = e;
             logFailure(body, call.transactionId(), e);
             outcome = new Outcome.Failed(Outcome.Cause.EXCEPTION);
         } catch (Throwable e) {
+            lastThrown = e;
             call.troubled(e);
             return null;
         }
@@ -294,13 +300,19 @@ public final class Execution {
         }
     }
 
-    private static Outcome reverted(ContractId called, ContractRevert revert) {
+    private Outcome reverted(ContractId called, ContractRevert revert) {
         try {
             OptionalInt call = called.equals(BatchContract.ID) ? revert.call() : OptionalInt.empty();
             return new Outcome.Reverted(revert.contract().orElse(called), revert.code(), revert.values(), call);
         } catch (RuntimeException e) { // a code or values out of bounds, or null: as deterministic as a revert
+            lastThrown = e;
             return new Outcome.Failed(Outcome.Cause.EXCEPTION);
         }
+    }
+
+    /** What ended the last call that was executed, unless it has succeeded. For tests of contracts; no receipt has it. */
+    public Optional<Throwable> lastThrown() {
+        return Optional.ofNullable(lastThrown);
     }
 
     public int size() {

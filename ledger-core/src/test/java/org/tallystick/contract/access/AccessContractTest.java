@@ -35,11 +35,12 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.NativeBench;
 
 class AccessContractTest {
     private static final AccountId GOVERNORS = GovernanceContract.ACCOUNT;
 
-    private final ContractBench bench = new ContractBench(new AccessContract(), new Till());
+    private final ContractBench bench = NativeBench.of(new AccessContract(), new Till());
     private final AccountId chief = bench.account("chief");
     private final AccountId clerk = bench.account("clerk");
 

@@ -62,7 +62,7 @@ import org.tallystick.testkit.MockSigner;
 class RemovalTest {
     private static final List<RecordContract> CONTRACTS = BuiltInContracts.with(new GovernanceContract());
 
-    private final Genesis genesis = genesis();
+    private final Genesis genesis = founding().closedNetwork().build();
     private final ContractBench bench = new ContractBench(genesis, CONTRACTS.toArray(RecordContract[]::new));
     private final AccountId assen = bench.account("assen");
     private final AccountId breda = bench.account("breda");
@@ -73,9 +73,8 @@ class RemovalTest {
         return MockSigner.numbered(name.hashCode()).publicKey();
     }
 
-    private static Genesis genesis() {
+    private static Genesis.Builder founding() {
         Genesis.Builder genesis = Genesis.builder("towns", "solo", Instant.EPOCH)
-                .closedNetwork()
                 .contract(AccountsContract.ID, 1)
                 .contract(TokenContract.ID, 1);
         for (String name : List.of("assen", "breda", "cuijk", "ede")) {
@@ -85,7 +84,7 @@ class RemovalTest {
                 .map(name -> new Governor(name, AccountCodec.idOf(key(name)), key(name + " recovery")))
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
-        return genesis.governance(new Governance(governors, 1, 2)).build();
+        return genesis.governance(new Governance(governors, 1, 2));
     }
 
     @BeforeEach
@@ -216,7 +215,7 @@ class RemovalTest {
 
     @Test
     void withoutMembersAWrongAnnouncementReverts() {
-        ContractBench open = new ContractBench(genesis, new RegistryContract());
+        ContractBench open = new ContractBench(founding().build());
         Announce announce = new Announce(Release.protocol(2, 0), true);
 
         assertReverts("WrongSender", () -> open.call(open.account("clerk"), announce));

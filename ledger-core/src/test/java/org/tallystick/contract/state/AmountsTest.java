@@ -10,6 +10,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.NativeBench;
 
 /** An amount that cannot be reverts the call, also where it came from another contract. */
 class AmountsTest {
@@ -30,7 +31,7 @@ class AmountsTest {
 
     @Test
     void anAmountBelowZeroRevertsTheCall() {
-        ContractBench bench = new ContractBench(new Spender());
+        ContractBench bench = NativeBench.of(new Spender());
         assertThatExceptionOfType(ContractRevert.class)
                 .isThrownBy(() -> bench.call(bench.account("sender"), new Spender.Spend(6)))
                 .satisfies(revert ->

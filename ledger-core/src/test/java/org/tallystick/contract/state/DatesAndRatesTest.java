@@ -38,6 +38,7 @@ import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.NativeBench;
 import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.node.SoloLedger;
 
@@ -50,7 +51,7 @@ class DatesAndRatesTest {
 
     @Test
     void todayIsTheDateInTheLedgersZone() throws ContractRevert {
-        ContractBench bench = new ContractBench(invoices);
+        ContractBench bench = NativeBench.of(invoices);
         bench.advance(Duration.between(bench.now(), LATE_ON_NEW_YEARS_EVE));
         Invoices.Quote quote = new Invoices.Quote(Amount.of(250), Decimal.parse("0.21"), Duration.ofDays(120));
         assertThat(bench.call(bench.account("clerk"), quote).day()).isEqualTo("2025-12-31");
@@ -71,7 +72,7 @@ class DatesAndRatesTest {
 
     @Test
     void aProductThatIsTooLargeRevertsTheCall() {
-        ContractBench bench = new ContractBench(invoices);
+        ContractBench bench = NativeBench.of(invoices);
         Invoices.Quote quote = new Invoices.Quote(Amount.of(Long.MAX_VALUE / 2), Decimal.of(3), Duration.ZERO);
         assertThatExceptionOfType(ContractRevert.class)
                 .isThrownBy(() -> bench.call(bench.account("clerk"), quote))

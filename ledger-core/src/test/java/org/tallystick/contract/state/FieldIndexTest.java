@@ -29,13 +29,14 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.NativeBench;
 
 /** Indexes against a sorted map, also when one is added to a table that has entries. */
 class FieldIndexTest {
     private static final List<String> DEBTORS = List.of("", "a", "ab", "b");
     private static final LocalDate FIRST_DAY = LocalDate.of(1969, 12, 25);
 
-    private final ContractBench bench = new ContractBench(new Invoices.First());
+    private final ContractBench bench = NativeBench.of(new Invoices.First());
     private final AccountId clerk = bench.account("clerk");
     private final Map<InvoiceId, Invoice> model =
             new TreeMap<>(Comparator.comparing(InvoiceId::region).thenComparingLong(InvoiceId::number));

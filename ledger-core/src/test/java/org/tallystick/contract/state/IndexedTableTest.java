@@ -11,6 +11,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.NativeBench;
 
 /** A table lists what it has, whatever its contract makes of errors. */
 class IndexedTableTest {
@@ -52,7 +53,7 @@ class IndexedTableTest {
         }
     }
 
-    private final ContractBench bench = new ContractBench(new Diary());
+    private final ContractBench bench = NativeBench.of(new Diary());
     private final AccountId sender = bench.account("sender");
 
     @Test

@@ -12,12 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.NativeBench;
 
 /** A table lists what a sorted map would, after any puts and removals. */
 class StateMapTest {
     private static final List<String> OWNERS = List.of("", "a", "ab", "b", "bé");
 
-    private final ContractBench bench = new ContractBench(new Notes());
+    private final ContractBench bench = NativeBench.of(new Notes());
     private final AccountId sender = bench.account("sender");
     private final Map<String, Map<Integer, Long>> model = new TreeMap<>();
 

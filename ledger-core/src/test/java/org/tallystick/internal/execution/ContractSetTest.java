@@ -11,6 +11,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.NativeBench;
 
 /** A record belongs to one contract of a ledger, also when contracts have a class in common. */
 class ContractSetTest {
@@ -47,7 +48,7 @@ class ContractSetTest {
 
     @Test
     void aContractHasTheEventsOfTheClassThatItExtends() throws Exception {
-        ContractBench bench = new ContractBench(new Mine());
+        ContractBench bench = NativeBench.of(new Mine());
         AccountId sender = bench.account("sender");
         bench.call(sender, new Purse.Pay(3));
         assertThat(bench.events()).containsExactly(new Purse.Paid(3));

@@ -17,8 +17,14 @@ import org.tallystick.model.Receipt;
  *
  * @param violation why the ledger would leave the transaction out of a block, if it would
  * @param executed the receipt and the changes of the state
+ * @param thrown why the call did not succeed, with the stack trace of the contract
  */
-record BenchRun(Optional<Violation> violation, BlockState.Executed executed) {
+record BenchRun(Optional<Violation> violation, BlockState.Executed executed, Optional<Throwable> thrown) {
+    /** Only without a violation. */
+    Receipt receipt() {
+        return executed.receipts().receipts().get(0);
+    }
+
     /** All that must be the same on every node, by name. */
     private Map<String, Object> facts() {
         Map<String, Object> facts = new TreeMap<>();
@@ -56,7 +62,7 @@ record BenchRun(Optional<Violation> violation, BlockState.Executed executed) {
                         fact + " is " + here.get(fact) + " on one node and " + elsewhere.get(fact) + " on another");
             }
         }
-        throw new AssertionError("the call would split the ledger, as it depends on a clock, on chance, on the order of"
-                + " a hash set or map, or on what the contract remembers: " + String.join("; ", different));
+        throw new AssertionError(
+                "the call would split the ledger, as two executions differ: " + String.join("; ", different));
     }
 }

@@ -1,200 +1,286 @@
 package org.tallystick.testkit;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import org.tallystick.codec.AccountCodec;
+import org.tallystick.api.LedgerAttachments.OpenAttachment;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.registry.Versions;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.GenesisState;
-import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.crypto.MerkleFrontier;
-import org.tallystick.internal.execution.AccountValidator;
-import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.ContractStateReader;
-import org.tallystick.internal.execution.Execution;
-import org.tallystick.internal.mempool.TransactionValidator;
-import org.tallystick.internal.schema.SchemaEvolution;
-import org.tallystick.internal.state.HashedKey;
-import org.tallystick.internal.state.StateKey;
-import org.tallystick.internal.trie.BucketTrie;
-import org.tallystick.internal.trie.StateTree;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.ContractJar;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.AccountRecord;
-import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
-import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
-import org.tallystick.model.Transaction;
-import org.tallystick.spi.consensus.EpochInfo;
 
 /**
- * Tries contracts on a state in memory, with the ledger's own checks, execution and limits. Each call is a transaction and a
- * block of its own, one second after the one before. For one thread.
+ * Tries contracts on a state in memory, as a node runs them: checked, loaded from their class files, under the brake, and with
+ * the ledger's own execution and limits. Values cross as bytes, so a test uses its own record classes. Each call is a transaction
+ * and a block of its own, one second after the one before. For one thread.
  *
- * <p>Every call is executed twice: as on this node, and as on another whose clocks are ahead, whose hash sets and maps have
- * another order, and which remembers no earlier call. An {@link AssertionError} says what would split the ledger. It covers
- * the classes of the contract's package and below. A contract without a constructor that takes nothing, a record, or one
- * with a field of a type of its own package is only executed a second time.
+ * <p>What has ended under the brake is executed once more with the instances that the test has given, and must end alike. So
+ * coverage tools see the author's classes. Under a debugger that is left out, and a breakpoint stops once.
  */
 public final class ContractBench {
     /** The chain's id, unless it has a genesis. */
     public static final Hash CHAIN = Sha256.hash(Bytes.utf8("chain"));
 
-    private static final MockSigner DEFAULT_SIGNER = MockSigner.numbered(1);
-    private static final Bytes DEFAULT_ACCOUNT =
-            AccountCodec.encode(new AccountRecord(List.of(DEFAULT_SIGNER.publicKey()), 1, List.of()));
-    private static final EpochInfo EPOCH_INFO =
-            new EpochInfo(new LedgerConfig(new Generators(1).validators(0, 4), Parameters.DEFAULT), 0);
-    private static final Duration VALIDITY = Duration.ofMinutes(1);
-    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(1);
-    private static final Instant START = Instant.parse("2023-11-14T22:13:20Z");
-    private static final byte ACCOUNT_KEY_TAG = 'a'; // the first byte of StateKey.account
+    /** Without a genesis, the organisation that is responsible for the attachments of accounts that have none. */
+    public static final String ORGANISATION = "bench";
 
-    private final Hash chainId;
-    private final EpochInfo epochInfo;
-    private final boolean everyAccountExists;
-    private final List<Contract<?>> contracts;
-    private final Map<AccountId, MockSigner> signers = new HashMap<>();
-    private final Map<Contract<?>, Contract<?>> copies = new HashMap<>();
-    private Map<HashedKey, Bytes> state = new HashMap<>();
-    private StateTree tree = BucketTrie.inMemory();
-    private long height;
-    private Instant lastBlockTime = START;
+    private static final List<ContractId> ALWAYS_THERE = List.of(
+            AccessContract.ID, AccountsContract.ID, AttachmentsContract.ID, GovernanceContract.ID, TokenContract.ID);
+    private static final Duration PROPOSAL_LIFETIME = Duration.ofMinutes(10);
+
+    private final BenchContracts contracts;
+    private final BenchChain chain;
+    private final BenchMembers members;
+    private final BenchCustody custody;
     private Optional<Receipt> lastReceipt = Optional.empty();
-    private Throwable lastThrown; // by a contract in the last call, or null
-    private ContractSet registry; // until the contracts change
-    private TransactionValidator validator; // with that registry
-    private ElsewhereLoader elsewhere; // for those contracts
 
-    /** With an empty state, on which every account exists and can send. */
+    /**
+     * With four validators, one governor, and the built-in contracts {@code access}, {@code accounts}, {@code attachments},
+     * {@code governance} and {@code token}. Every account exists and can send, until {@link #admit} is used or a
+     * {@link MembersContract} is given.
+     *
+     * @throws IllegalArgumentException with all findings, if a node would refuse the code of a contract
+     */
     public ContractBench(Contract<?>... contracts) {
-        this.chainId = CHAIN;
-        this.epochInfo = EPOCH_INFO;
-        this.everyAccountExists = true;
-        this.contracts = new ArrayList<>(List.of(contracts));
+        this(Optional.empty(), new BenchContracts(List.of(contracts), true));
     }
 
-    /** With the state that a ledger begins with; for {@link #execute}. */
+    /**
+     * With the state that a ledger begins with, and all contracts that its genesis lists. Where the genesis has a contract's code,
+     * that runs. The bench can sign only for accounts of {@link #account}.
+     *
+     * @throws IllegalArgumentException as the other constructor, or if a contract's records do not fit the genesis
+     */
     public ContractBench(Genesis genesis, Contract<?>... contracts) {
-        this.chainId = GenesisState.header(genesis).chainId();
-        this.epochInfo = new EpochInfo(genesis.config(), 0);
-        this.everyAccountExists = false;
-        this.contracts = new ArrayList<>(List.of(contracts));
-        apply(GenesisState.changes(genesis));
+        this(Optional.of(genesis), new BenchContracts(List.of(contracts), true));
     }
+
+    ContractBench(Optional<Genesis> given, BenchContracts contracts) {
+        Genesis genesis = given.orElse(BenchMembers.FOUNDERS);
+        Hash chainId = given.map(own -> GenesisState.header(own).chainId()).orElse(CHAIN);
+        this.contracts = contracts;
+        this.chain = new BenchChain(chainId, genesis.config(), contracts, given.isEmpty());
+        this.members = new BenchMembers(this, chain, contracts, genesis);
+        this.custody = new BenchCustody(this, chain, members);
+        if (given.isPresent()) {
+            chain.write(GenesisState.changes(genesis));
+            for (ContractRef listed : genesis.contracts()) {
+                listed.code().ifPresentOrElse(contracts::begin, () -> contracts.addBuiltIn(listed.id()));
+            }
+        } else {
+            ALWAYS_THERE.forEach(contracts::addBuiltIn);
+            chain.accountOf(BenchMembers.GOVERNOR);
+            chain.write(GovernanceContract.ID, GovernanceState.of(genesis.config()));
+            if (contracts.has(MembersContract.ID)) {
+                members.close();
+            }
+        }
+    }
+
+    // Accounts
 
     /** The account of a name; the same name gives the same one. */
     public AccountId account(String name) {
-        MockSigner signer = MockSigner.numbered(name.hashCode());
-        AccountId account = AccountCodec.idOf(signer.publicKey());
-        signers.put(account, signer);
-        return account;
+        return chain.accountOf(MockSigner.numbered(name.hashCode()));
     }
 
     /** The key with which an account signs here, unless a call changes it. */
     public Signer signer(AccountId account) {
-        return signers.getOrDefault(account, DEFAULT_SIGNER);
+        return chain.signer(account);
     }
+
+    /**
+     * Has the governors admit an account to an organisation, and that too if it is new. From the first use on the ledger is a
+     * closed one: only admitted accounts can send, and get a role. Takes no time.
+     *
+     * @return the account
+     * @throws IllegalStateException when the governors cannot
+     */
+    public AccountId admit(AccountId account, String organisation) {
+        prepare(() -> members.admit(organisation, account));
+        return account;
+    }
+
+    /**
+     * Has the governors grant a role without a limit of time or amount; for others, {@link #decide} on a {@code Grant}. Takes no time.
+     *
+     * @param scope empty for everywhere
+     * @return the account
+     * @throws IllegalStateException when the governors cannot
+     */
+    public AccountId grant(AccountId account, String role, String scope) {
+        AccessContract.Holder holder = new AccessContract.Holder(role, account, scope);
+        prepare(() -> decide(new AccessContract.Grant(holder, AccessContract.Terms.UNLIMITED)));
+        return account;
+    }
+
+    private void prepare(BenchChain.Preparation calls) {
+        try {
+            chain.prepare(calls);
+        } catch (ContractRevert e) {
+            throw new IllegalStateException("the governors' call reverts: " + e.getMessage(), e);
+        }
+    }
+
+    // Time
 
     /** The block time of the next call: one second after that of the last, plus what {@link #advance} has added. */
     public Instant now() {
-        return lastBlockTime.plus(BLOCK_INTERVAL);
+        return chain.now();
     }
 
     /** Moves the time of the next block ahead, without adding a block. */
     public void advance(Duration by) {
-        lastBlockTime = lastBlockTime.plus(by);
+        chain.advance(by);
+    }
+
+    /** Lets empty blocks pass, each of one second. */
+    public void skip(long blocks) {
+        chain.skip(blocks);
+    }
+
+    /** The height of the next call. */
+    public long nextHeight() {
+        return chain.nextHeight();
+    }
+
+    /** The hash of the block at a height. */
+    public static Hash hashOf(long height) {
+        return Sha256.hash(Bytes.utf8("block " + height));
     }
 
     /** Sets the ledger's time zone, which is UTC by default; see {@link Parameters.Builder#timeZone(ZoneId)}. */
     public void timeZone(ZoneId zone) {
         String rule = Parameters.DEFAULT.toBuilder().timeZone(zone).build().timeZone();
-        Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
-        GovernanceState.ofTimeZone(rule)
-                .forEach((key, value) ->
-                        changes.put(HashedKey.of(StateKey.of(GovernanceContract.ID, key)), Optional.of(value)));
-        apply(changes);
+        chain.write(GovernanceContract.ID, GovernanceState.ofTimeZone(rule));
+    }
+
+    // Versions
+
+    /**
+     * Runs the contracts of a released jar in place of those of the same ids that this bench was given. The given ones still
+     * encode and decode, until {@link #upgrade(Contract)} brings them into force. A contract gets its default settings.
+     *
+     * @return this bench
+     * @throws IllegalArgumentException when the jar has no class of such a contract; and as {@link #startFrom(ContractCode)}
+     */
+    public ContractBench startFrom(Path releasedJar) throws IOException {
+        ContractJar jar = ContractJar.read(Bytes.wrap(Files.readAllBytes(releasedJar)));
+        List<String> known =
+                jar.contracts().stream().filter(contracts::hasClass).toList();
+        if (known.isEmpty()) {
+            throw new IllegalArgumentException(
+                    releasedJar + " has the contracts " + jar.contracts() + ", and this bench was given none of them");
+        }
+        known.forEach(name -> startFrom(CodePackager.ofJar(jar, name, Optional.empty())));
+        return this;
     }
 
     /**
-     * Replaces a contract by another version of it; the state stays.
+     * The same for the code of one version, as a ledger has it.
      *
-     * @throws IllegalArgumentException as a node would, if the new version cannot read the records of the old one
+     * @throws IllegalArgumentException when a node would refuse it, or the given contract's records have another meaning in it
+     * @throws IllegalStateException after the first call
+     */
+    public ContractBench startFrom(ContractCode released) {
+        if (chain.nextHeight() > 1) {
+            throw new IllegalStateException("a bench starts from a version before its first call; use upgrade");
+        }
+        contracts.begin(released);
+        return this;
+    }
+
+    /**
+     * Brings a contract's next version into force, or a new contract; the state stays.
+     *
+     * @throws IllegalArgumentException with all findings, if a ledger that has had the earlier versions would refuse the release
      */
     public void upgrade(Contract<?> next) {
-        Optional<RecordContract> before = registry().find(next.id()).flatMap(Contract::asRecords);
-        Optional<RecordContract> after = next.asRecords();
-        if (before.isPresent() && after.isPresent()) {
-            SchemaEvolution.requireReadable(
-                    List.of(before.get().codec().schema()), after.get().codec().schema());
-        }
-        contracts.replaceAll(old -> old.id().equals(next.id()) ? next : old);
-        registry = null;
+        contracts.upgrade(next);
     }
 
+    /** The same for a version in between, of which the test has only the code. */
+    public void upgrade(ContractCode next) {
+        contracts.upgrade(next);
+    }
+
+    // Calls and queries
+
     /**
-     * Executes a call; its changes stay when it succeeds.
+     * Executes a call; its changes stay when it succeeds. Its attachments are deposited first, and a retention class that is
+     * missing is made: for ten years, without a call-off period.
      *
      * @throws ContractRevert when a contract reverts it; {@link ContractRevert#reason()} has the record
-     * @throws IllegalStateException when it fails on the ledger, or is rejected; says why
+     * @throws IllegalStateException when it fails on the ledger, is rejected, or is stopped by the brake. It says why, and has what
+     *     the contract threw as its cause
      */
     public <R> R call(AccountId sender, Call<R> call) throws ContractRevert {
-        RecordContract contract = contractOf(call.getClass());
-        try {
-            return contract.codec()
-                    .answer(call, call(sender, contract, contract.codec().encode(call)));
-        } catch (MalformedException e) {
-            throw new AssertionError("the contract cannot read its own answer", e);
-        }
+        ContractCodec codec = contracts.codecOf(call.getClass());
+        deposit(sender, call);
+        Bytes answer = call(sender, codec.id(), codec.encode(call));
+        return decoded(() -> codec.answer(call, answer));
     }
 
     /**
-     * Executes several calls as one transaction, all or none. Throws as {@link #call(AccountId, Call)} does;
-     * {@link ContractRevert#call()} has the place of the call that reverted.
+     * Executes several calls in one transaction, all or none; see {@link #call(AccountId, Call)}.
+     *
+     * @throws ContractRevert whose {@link ContractRevert#call()} is the place of the call that reverts
      */
     public BatchContract.Answers callAll(AccountId sender, Call<?>... calls) throws ContractRevert {
-        Function<Class<?>, ContractCodec> codecs = type -> contractOf(type).codec();
-        call(sender, BatchContract.Batch.of(List.of(calls), codecs));
-        try {
-            return new BatchContract.Answers(
-                    List.of(calls), codecs, ((Outcome.Succeeded) receipt().outcome()).result());
-        } catch (MalformedException e) {
-            throw new AssertionError("a contract cannot read its own answer", e);
+        List<Call<?>> all = List.of(calls);
+        for (Call<?> call : all) {
+            deposit(sender, call);
         }
+        Bytes answers = call(
+                sender,
+                BatchContract.ID,
+                BatchContract.Batch.of(all, contracts::codecOf).encode());
+        return decoded(() -> new BatchContract.Answers(all, contracts::codecOf, answers));
     }
 
     /** As {@link #runDue(AccountId)}, signed by an account without rights. */
@@ -212,7 +298,7 @@ public final class ContractBench {
      */
     public int runDue(AccountId signer) throws ContractRevert {
         int made = 0;
-        for (BatchContract.RunDue due : DueCalls.of(registry(), state::get, now())) {
+        for (BatchContract.RunDue due : DueCalls.of(contracts.running(), chain)) {
             try {
                 call(signer, due);
                 made++;
@@ -227,110 +313,51 @@ public final class ContractBench {
 
     /** Executes a call of the first contract in its own encoding; see {@link #call(AccountId, Call)}. */
     public Bytes call(AccountId sender, Bytes call) throws ContractRevert {
-        return call(sender, contracts.get(0), call);
+        return call(sender, contracts.first(), call);
     }
 
-    /** Answers a query. */
-    public <R> R query(Query<R> query) throws ContractRevert {
-        RecordContract contract = contractOf(query.getClass());
-        return contract.answer(query, new ContractStateReader(registry(), contract.id(), state::get));
-    }
-
-    /** Answers a query of the first contract in its own encoding. */
-    public Bytes query(Bytes request) throws ContractRevert {
-        Contract<?> contract = contracts.get(0);
-        return contract.query(request, new ContractStateReader(registry(), contract.id(), state::get));
-    }
-
-    /** Signs a statement for a contract that takes it. */
-    public <T extends Statement> Signed<T> sign(AccountId account, T statement) {
-        ContractCodec records = contractOf(statement.getClass()).codec();
-        return records.sign(chainId, statement, account, signer(account));
-    }
-
-    /** What the last call announced; nothing if it did not succeed. */
-    public List<Event> events() {
-        List<Event> events = new ArrayList<>();
-        for (ContractEvent event : receipt().events()) {
-            Optional<ContractCodec> codec = codecOf(event.contract());
-            try {
-                if (codec.isPresent()) {
-                    events.add(codec.get().event(event));
-                }
-            } catch (MalformedException e) {
-                throw new AssertionError("the contract cannot read its own event", e);
-            }
+    /**
+     * Makes calls as the governors, all or none: they propose and approve them, and wait for their delay if they have one.
+     *
+     * @throws ContractRevert with the reason of the call that reverts
+     */
+    public void decide(Call<?>... calls) throws ContractRevert {
+        Governance governance = chain.config()
+                .governance()
+                .orElseThrow(() -> new IllegalStateException("the genesis has no governors"));
+        List<EncodedCall> encoded = new ArrayList<>();
+        for (Call<?> call : calls) {
+            ContractCodec codec = contracts.codecOf(call.getClass());
+            encoded.add(new EncodedCall(codec.id().name(), codec.encode(call)));
         }
-        return events;
-    }
-
-    /** Empty for a contract that is not made of records. */
-    private Optional<ContractCodec> codecOf(ContractId id) {
-        return registry()
-                .find(id)
-                .filter(RecordContract.class::isInstance)
-                .map(contract -> ((RecordContract) contract).codec());
-    }
-
-    /** The receipt of the last call that was executed. */
-    public Receipt receipt() {
-        return lastReceipt.orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
-    }
-
-    private RecordContract contractOf(Class<?> type) {
-        return registry().of(type);
-    }
-
-    /** The present contracts. Makes them, and all that depends on them, at first use and after an upgrade. */
-    private ContractSet registry() {
-        if (registry == null) {
-            registry = registry(contracts);
-            elsewhere = ElsewhereLoader.of(contracts);
-            copies.clear();
-            validator =
-                    new TransactionValidator(chainId, () -> Parameters.DEFAULT, this::registry, new MockVerifier(), 0);
+        Duration delay = Duration.ofMillis(governance.delayMs());
+        Proposal proposal =
+                Proposal.of(chain.config().epoch(), now().plus(delay).plus(PROPOSAL_LIFETIME), encoded);
+        AccountId proposer = governance.governors().get(0).account();
+        Hash id = call(proposer, new GovernanceContract.Propose(proposal));
+        for (Governor governor : governance.governors().subList(1, governance.threshold())) {
+            call(governor.account(), new GovernanceContract.Approve(proposer, id));
         }
-        return registry;
+        if (!events().contains(new GovernanceContract.Executed(id))) {
+            // A proposal whose call reverts is only postponed; Execute passes the reason on.
+            advance(delay);
+            call(proposer, new GovernanceContract.Execute(proposer, id));
+        }
     }
 
-    private TransactionValidator validator() {
-        registry(); // makes the validator too
-        return validator;
-    }
-
-    private static ContractSet registry(List<? extends Contract<?>> contracts) {
-        return ContractSet.of(contracts, new MockVerifier());
-    }
-
-    private Bytes call(AccountId sender, Contract<?> contract, Bytes call) throws ContractRevert {
-        MockSigner signer = signers.getOrDefault(sender, DEFAULT_SIGNER);
-        contract.decode(call); // so that what a node rejects on submission reverts here
-        Transaction body = Transaction.builder(chainId, sender)
-                .place(0, AccountValidator.nextSequence(key -> state.get(key), sender, 0))
-                .validUntil(now().plus(VALIDITY))
-                .call(contract.id(), call)
-                .build();
-        Outcome outcome = execute(TransactionCodec.sign(body, List.of(signer))).outcome();
+    private Bytes call(AccountId sender, ContractId contract, Bytes call) throws ContractRevert {
+        chain.requireReadable(contract, call);
+        BenchRun run = run(chain.sign(sender, contract, call));
+        Outcome outcome = run.receipt().outcome();
         if (outcome instanceof Outcome.Reverted reverted) {
-            ContractRevert revert = revert(reverted);
-            throw reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
+            throw typed(reverted, run.thrown().orElseThrow());
         } else if (outcome instanceof Outcome.Failed failed) {
-            throw new IllegalStateException("the call fails on the ledger: " + failed.cause(), lastThrown);
+            String why = run.thrown().map(thrown -> ", " + thrown).orElse("");
+            throw new IllegalStateException(
+                    "the call fails on the ledger: " + failed.cause() + why,
+                    run.thrown().orElse(null));
         }
         return ((Outcome.Succeeded) outcome).result();
-    }
-
-    /** The exception for a receipt's outcome, with the record of its reason where there is one. */
-    private ContractRevert revert(Outcome.Reverted reverted) {
-        Optional<ContractCodec> codec = codecOf(reverted.contract());
-        if (codec.isEmpty()) {
-            return new ContractRevert(reverted.code(), lastThrown == null ? "" : lastThrown.getMessage());
-        }
-        try {
-            return new ContractRevert(codec.get().reason(reverted));
-        } catch (MalformedException e) {
-            return new ContractRevert(reverted.code(), e.getMessage());
-        }
     }
 
     /**
@@ -339,140 +366,123 @@ public final class ContractBench {
      * @throws IllegalStateException when the ledger rejects it
      */
     public Receipt execute(SignedTransaction transaction) {
-        EncodedTransaction encoded = EncodedTransaction.of(transaction);
-        TransactionValidator rules = validator();
-        rules.checkForm(encoded).ifPresent(rejection -> {
-            throw new IllegalStateException("the ledger rejects the call: " + rejection);
-        });
-        if (!rules.signaturesGood(List.of(encoded))[0]) {
-            throw new IllegalStateException("the ledger rejects the call: a signature is wrong");
+        return run(transaction).receipt();
+    }
+
+    private BenchRun run(SignedTransaction transaction) {
+        BenchRun run = chain.execute(transaction);
+        lastReceipt = Optional.of(run.receipt());
+        return run;
+    }
+
+    /**
+     * Answers a query. What the contract throws reaches the test.
+     *
+     * @throws IllegalStateException when the brake stops it
+     */
+    public <R> R query(Query<R> query) throws ContractRevert {
+        ContractCodec codec = contracts.codecOf(query.getClass());
+        Bytes answer = query(codec.id(), codec.encode(query));
+        return decoded(() -> codec.answer(query, answer));
+    }
+
+    /** Answers a query of the first contract in its own encoding. */
+    public Bytes query(Bytes request) throws ContractRevert {
+        return query(contracts.first(), request);
+    }
+
+    private Bytes query(ContractId contract, Bytes request) throws ContractRevert {
+        try {
+            return chain.query(contract, request);
+        } catch (ContractRevert e) {
+            throw typed(new Outcome.Reverted(e.contract().orElse(contract), e.code(), e.values()), e);
         }
-        lastBlockTime = now();
-        height++;
-        List<ObservedContract<?>> here = contracts.stream()
-                .<ObservedContract<?>>map(ObservedContract::new)
-                .toList();
-        BenchRun run = run(here, encoded);
-        List<ObservedContract<?>> onOtherNode = contracts.stream()
-                .<ObservedContract<?>>map(original -> new ObservedContract<>(copy(original)))
-                .toList();
-        lastThrown = here.stream()
-                .map(ObservedContract::reason)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
-        run.requireSame(run(onOtherNode, encoded));
-        run.violation().ifPresent(violation -> {
-            height--;
-            throw new IllegalStateException("the ledger leaves the call out: " + violation, lastThrown);
-        });
-        tree = run.executed().tree();
-        apply(run.executed().changes());
-        lastReceipt = Optional.of(run.executed().receipts().receipts().get(0));
-        return receipt();
     }
 
-    /** The contract as a node has it that has just been opened. A copy is kept only if it cannot remember a call. */
-    private Contract<?> copy(Contract<?> contract) {
-        return ElsewhereLoader.remembersNothing(contract)
-                ? copies.computeIfAbsent(contract, elsewhere::copy)
-                : elsewhere.copy(contract);
+    /** The exception for a revert, with its reason in the test's own classes if they have it. */
+    private ContractRevert typed(Outcome.Reverted reverted, Throwable thrown) {
+        Optional<ContractCodec> codec =
+                contracts.codecOf(reverted.contract()).filter(own -> own.knows(reverted.code()));
+        ContractRevert revert = codec.isPresent()
+                ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
+                : new ContractRevert(reverted.code(), String.valueOf(thrown.getMessage()));
+        return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
     }
 
-    private void apply(Map<HashedKey, Optional<Bytes>> changes) {
-        if (height == 0) { // the genesis; the execution of a later block makes its own tree
-            tree = tree.with(Execution.treeChanges(changes));
+    private interface Decoding<T> {
+        T run() throws MalformedException;
+    }
+
+    private static <T> T decoded(Decoding<T> decoding) {
+        try {
+            return decoding.run();
+        } catch (MalformedException e) {
+            throw new AssertionError("the test's classes cannot read what the contract has written", e);
         }
-        changes.forEach((key, value) -> {
-            state.remove(key);
-            value.ifPresent(present -> state.put(key, present));
-        });
     }
 
-    /** Executes a transaction as the only one of a block, on a made-up parent. Changes nothing here. */
-    private BenchRun run(List<ObservedContract<?>> observed, EncodedTransaction transaction) {
-        Hash none = Hash.ZERO;
-        BlockHeader header = new BlockHeader(
-                chainId,
-                height - 1,
-                none,
-                lastBlockTime.toEpochMilli() - BLOCK_INTERVAL.toMillis(),
-                DEFAULT_SIGNER.publicKey(),
-                0,
-                none,
-                none,
-                tree.root(),
-                none,
-                none,
-                none,
-                Bytes.EMPTY);
-        BlockState parent = new BlockState(
-                header,
-                hashOf(height - 1),
-                tree,
-                MerkleFrontier.EMPTY,
-                this::stored,
-                epochInfo,
-                Versions.NONE,
-                ContractBench::hashOf);
-        Execution execution = new Execution(registry(observed), parent, lastBlockTime.toEpochMilli());
-        return new BenchRun(execution.add(transaction), execution.finish());
+    /** Signs a statement for a contract that takes it. */
+    public <T extends Statement> Signed<T> sign(AccountId account, T statement) {
+        return contracts.codecOf(statement.getClass()).sign(chain.chainId(), statement, account, signer(account));
     }
 
-    /** The value of a key, or null. Without a genesis, an account that has no name here belongs to the default signer. */
-    private Bytes stored(HashedKey key) {
-        Bytes value = state.get(key);
-        if (value == null && everyAccountExists && isAccount(key.key()) && !isNamed(key)) {
-            return DEFAULT_ACCOUNT;
+    // Attachments
+
+    private void deposit(AccountId sender, Call<?> call) throws ContractRevert {
+        for (Map.Entry<Attachment<?>, ?> attached :
+                contracts.codecOf(call.getClass()).attachments(call)) {
+            custody.deposit(sender, attached.getKey());
         }
-        return value;
     }
 
-    private static boolean isAccount(StateKey key) {
-        return key.space().isEmpty() && key.key().get(0) == ACCOUNT_KEY_TAG;
+    /**
+     * Opens an attachment that a call on this bench has named.
+     *
+     * @param purpose that of a grant; the person that it is about needs none
+     * @throws ContractRevert when it is erased, or the reader may not read it
+     */
+    public OpenAttachment read(Hash commitment, AccountId reader, String purpose) throws ContractRevert {
+        return custody.read(commitment, reader, purpose);
     }
 
-    private boolean isNamed(HashedKey account) {
-        return signers.keySet().stream().anyMatch(id -> StateKey.account(id).equals(account.key()));
+    /** The keys of nodes that can hold an organisation's attachments, for a test that makes a {@code SetClass} itself. */
+    public List<PublicKey> holders(String organisation) {
+        List<PublicKey> nodes = new ArrayList<>();
+        prepare(() -> nodes.addAll(members.holders(organisation)));
+        return List.copyOf(nodes);
+    }
+
+    // What has happened
+
+    /** What the last call announced, as far as the test's classes have those events; nothing if it did not succeed. */
+    public List<Event> events() {
+        List<Event> events = new ArrayList<>();
+        for (ContractEvent event : receipt().events()) {
+            contracts
+                    .codecOf(event.contract())
+                    .filter(codec -> codec.knows(event.name()))
+                    .ifPresent(codec -> events.add(decoded(() -> codec.event(event))));
+        }
+        return events;
+    }
+
+    /** The receipt of the last call that was executed. */
+    public Receipt receipt() {
+        return lastReceipt.orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
     }
 
     /** The root of the state, as headers have it. */
     public Hash stateRoot() {
-        return tree.root();
-    }
-
-    /** The hash of the block at a height. */
-    public static Hash hashOf(long height) {
-        return Sha256.hash(Bytes.utf8("block " + height));
-    }
-
-    /** The height of the next call. */
-    public long nextHeight() {
-        return height + 1;
-    }
-
-    /** Lets empty blocks pass, each of one second. */
-    public void skip(long blocks) {
-        height += blocks;
-        lastBlockTime = lastBlockTime.plus(BLOCK_INTERVAL.multipliedBy(blocks));
+        return chain.stateRoot();
     }
 
     /** A copy of the first contract's state. */
     public SortedMap<Bytes, Bytes> state() {
-        SortedMap<Bytes, Bytes> own = new TreeMap<>();
-        state.forEach((key, value) -> {
-            if (key.key().space().equals(contracts.get(0).id().name())) {
-                own.put(key.key().key(), value);
-            }
-        });
-        return Collections.unmodifiableSortedMap(own);
+        return Collections.unmodifiableSortedMap(chain.stateOf(contracts.first()));
     }
 
     /** Replaces the first contract's state without a call. */
     public void replaceState(Map<Bytes, Bytes> replacement) {
-        state.keySet()
-                .removeIf(key -> key.key().space().equals(contracts.get(0).id().name()));
-        replacement.forEach((key, value) ->
-                state.put(HashedKey.of(StateKey.of(contracts.get(0).id(), key)), value));
+        chain.replaceStateOf(contracts.first(), replacement);
     }
 }

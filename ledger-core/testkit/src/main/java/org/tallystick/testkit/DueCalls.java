@@ -1,19 +1,15 @@
 package org.tallystick.testkit;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract.RunDue;
 import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.ContractStateReader;
-import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.SchemaDecoder;
 
@@ -22,7 +18,7 @@ final class DueCalls {
     private DueCalls() {}
 
     /** In the order of the contracts' ids. Throws {@link IllegalStateException} when none has a query for it. */
-    static List<RunDue> of(ContractSet contracts, Function<HashedKey, Bytes> state, Instant now) throws ContractRevert {
+    static List<RunDue> of(ContractSet contracts, BenchChain chain) throws ContractRevert {
         List<RunDue> due = new ArrayList<>();
         boolean anyHasQuery = false;
         for (Contract<?> contract : new TreeMap<>(contracts.byId()).values()) {
@@ -31,8 +27,7 @@ final class DueCalls {
                             DueQuery.of(new SchemaDecoder(records.codec().schema())));
             if (query.isPresent()) {
                 anyHasQuery = true;
-                ContractStateReader reader = new ContractStateReader(contracts, contract.id(), state);
-                Bytes answer = contract.query(query.get().request(now), reader);
+                Bytes answer = chain.query(contract.id(), query.get().request(chain.now()));
                 try {
                     query.get()
                             .calls(answer)

@@ -1,39 +1,32 @@
 package org.tallystick.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import java.time.Instant;
-import java.time.LocalDate;
-import java.util.Date;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateReader;
+import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
-/** What fails on the ledger, or would part it, fails on the bench. */
+/** What fails on the ledger fails on the bench. */
 class ContractBenchTest {
     private static final AccountId SENDER = new AccountId(Hash.ZERO);
 
     /** Does what its call names. */
-    private static final class Careless implements Contract<String> {
-        private int calls;
-
+    public static final class Careless implements Contract<String> {
         @Override
         public ContractId id() {
             return new ContractId("careless");
@@ -51,124 +44,116 @@ class ContractBenchTest {
 
         @Override
         public Bytes execute(String call, CallContext context) throws ContractRevert {
-            calls++;
+            context.put(Bytes.utf8("began"), Bytes.EMPTY);
             switch (call) {
                 case "long answer" -> {
-                    return Bytes.wrap(new byte[5_000]);
+                    return Bytes.copyOf(new byte[5_000]);
                 }
                 case "no answer" -> {
                     return null;
                 }
-                case "long reason" -> throw new ContractRevert("x".repeat(1_000), "no");
-                case "many events" -> IntStream.range(0, 65).forEach(i -> context.emit("e", Bytes.EMPTY));
-                case "many writes" -> IntStream.range(0, 50_000).forEach(i -> write(context, "k" + i, i));
-                case "no key" -> context.put(Bytes.EMPTY, Bytes.EMPTY);
-                case "error" -> throw new AssertionError("made for the test");
-                default -> write(context, "k", value(call, context));
+                case "many events" -> {
+                    for (int i = 0; i < 65; i++) {
+                        context.emit("e", Bytes.EMPTY);
+                    }
+                }
+                case "many writes" -> {
+                    for (int i = 0; i < 50_000; i++) {
+                        context.put(Bytes.utf8("k" + i), Bytes.EMPTY);
+                    }
+                }
+                case "bad reason" -> throw new ContractRevert("", "no");
+                case "loop" -> loop();
+                case "recursion" -> execute(call, context);
+                case "memory" -> context.put(Bytes.utf8("k"), Bytes.copyOf(new byte[Integer.MAX_VALUE - 8]));
+                default -> divide(call.length());
             }
             return Bytes.EMPTY;
         }
 
-        private static void write(CallContext context, String key, Object value) {
-            context.put(Bytes.utf8(key), Bytes.utf8(String.valueOf(value)));
+        @Override
+        public Bytes query(Bytes request, StateReader state) {
+            return Bytes.utf8("" + loop());
         }
 
-        @SuppressWarnings("JavaUtilDate") // as authors may still use it
-        private Object value(String call, CallContext context) {
-            return switch (call) {
-                case "nanoTime" -> System.nanoTime();
-                case "currentTimeMillis" -> System.currentTimeMillis() / 86_400_000;
-                case "Instant" -> Instant.now().getEpochSecond() / 86_400;
-                case "LocalDate" -> LocalDate.now(java.time.ZoneOffset.UTC);
-                case "Date" -> new Date().getTime() / 86_400_000;
-                case "random" -> Math.random();
-                case "identity" -> System.identityHashCode(new Object());
-                case "Set.of" -> Set.of("a", "b").iterator().next();
-                case "Map.of" -> Map.of("a", 1, "b", 2).toString();
-                case "toUnmodifiableSet" -> Stream.of("a", "b").collect(Collectors.toUnmodifiableSet());
-                case "HashSet" -> List.copyOf(new HashSet<>(List.of("a", "b")));
-                case "HashMap" -> {
-                    Map<String, Integer> map = new HashMap<>();
-                    map.put("a", 1);
-                    map.put("b", 2);
-                    yield map.keySet();
-                }
-                case "toSet" -> Stream.of("a", "b").collect(Collectors.toSet());
-                case "field" -> calls;
-                case "sorted" -> Set.of("a", "b").stream().sorted().toList() + " at " + context.timestamp();
-                default -> call;
-            };
+        private static long loop() {
+            long rounds = 0;
+            while (rounds >= 0) {
+                rounds++;
+            }
+            return rounds;
+        }
+
+        private static int divide(int divisor) {
+            return 1 / divisor;
+        }
+    }
+
+    /** Asks the host what time it is. */
+    public static final class Timed extends RecordContract {
+        public record Stamp() implements Call<Long> {}
+
+        public Timed() {
+            super("timed", 1);
+            call(Stamp.class, (stamp, context) -> System.nanoTime());
         }
     }
 
     private final ContractBench bench = new ContractBench(new Careless());
 
     @ParameterizedTest
-    @ValueSource(strings = {"long answer", "no answer", "long reason", "many events", "many writes", "no key", "error"})
-    void whatTheLedgerDoesNotBearFails(String call) {
-        assertThatThrownBy(() -> bench.call(SENDER, Bytes.utf8(call)))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining(
-                        switch (call) {
-                            case "many writes" -> "OUT_OF_RESOURCES";
-                            case "error" -> "made for the test";
-                            default -> "EXCEPTION";
-                        });
-        assertThat(bench.state()).isEmpty();
-    }
-
-    @Test
-    void theReasonOfAFailureIsGiven() {
-        assertThatThrownBy(() -> bench.call(SENDER, Bytes.utf8("long answer")))
-                .hasRootCauseMessage("a result has at most 4096 bytes, not 5000");
-        assertThatThrownBy(() -> bench.call(SENDER, Bytes.utf8("many events")))
-                .hasRootCauseMessage("a call announces at most 64 events");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "nanoTime",
-                "currentTimeMillis",
-                "Instant",
-                "LocalDate",
-                "Date",
-                "random",
-                "identity",
-                "Set.of",
-                "Map.of",
-                "toUnmodifiableSet",
-                "HashSet",
-                "HashMap",
-                "toSet"
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "long answer|a result has at most 4096 bytes, not 5000",
+                "no answer|EXCEPTION",
+                "bad reason|EXCEPTION",
+                "many events|at most 64 events",
+                "many writes|OUT_OF_RESOURCES",
+                "loop|steps (ContractBenchTest.java:",
+                "recursion|calls (ContractBenchTest.java:",
+                "memory|bytes (ContractBenchTest.java:"
             })
-    void whatDiffersFromNodeToNodeIsNamed(String call) {
-        assertThatThrownBy(() -> bench.call(SENDER, Bytes.utf8(call)))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("the value of state key \"k\" is ");
+    void whatTheLedgerDoesNotBearFailsWithItsReason(String call, String reason) {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> bench.call(SENDER, Bytes.utf8(call)))
+                .withMessageContaining(reason);
         assertThat(bench.state()).isEmpty();
     }
 
     @Test
-    void whatAContractRemembersIsFoundOut() throws ContractRevert {
-        bench.call(SENDER, Bytes.utf8("sorted"));
-        assertThatThrownBy(() -> bench.call(SENDER, Bytes.utf8("field")))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("\"k\" is ");
+    void aQueryThatLoopsIsStopped() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> bench.query(Bytes.EMPTY))
+                .withMessageContaining("steps (ContractBenchTest.java:");
     }
 
     @Test
-    void whatIsTheSameEverywherePasses() {
-        assertThatCode(() -> bench.call(SENDER, Bytes.utf8("sorted"))).doesNotThrowAnyException();
-        assertThat(bench.state()).containsOnlyKeys(Bytes.utf8("k"));
+    void anExceptionOfTheContractComesWithItsStackTrace() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> bench.call(SENDER, Bytes.EMPTY))
+                .havingCause()
+                .isInstanceOf(ArithmeticException.class)
+                .satisfies(cause ->
+                        assertThat(cause.getStackTrace()[0].toString()).contains("divide(ContractBenchTest.java:"));
     }
 
     @Test
-    void aContractThatCannotBeCopiedIsExecutedTwice() {
-        RawContract timed = new RawContract(
-                new ContractId("timed"), (call, context) -> Bytes.utf8(Long.toString(System.nanoTime())));
-        assertThatThrownBy(() -> new ContractBench(timed).call(SENDER, Bytes.EMPTY))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("the outcome is ");
+    void codeThatANodeWouldRefuseIsRefusedWithItsLine() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new ContractBench(new Timed()))
+                .withMessageContainingAll("ContractBenchTest.java:", "nanoTime");
+    }
+
+    @Test
+    void codeIsLoadedOnceAndItsOwnClassesRunBesideIt() {
+        Careless own = new Careless();
+        BenchContracts contracts = new BenchContracts(List.of(own), true);
+        Optional<Contract<?>> loaded = contracts.running().find(own.id());
+
+        assertThat(loaded.flatMap(LoadedCode::codeOf)).isPresent();
+        assertThat(new BenchContracts(List.of(new Careless()), true).running().find(own.id()))
+                .containsSame(loaded.orElseThrow());
+        assertThat(contracts.twins().flatMap(twins -> twins.find(own.id()))).containsSame(own);
     }
 }

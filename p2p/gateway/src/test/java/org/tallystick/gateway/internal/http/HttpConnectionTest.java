@@ -69,6 +69,7 @@ class HttpConnectionTest {
         return List.of(
                 open(Route.get("/health")).access(RouteAccess.PUBLIC).answerJson(Object.class, request -> "well"),
                 open(Route.post("/size")).answerJson(Object.class, request -> request.takeBody().length),
+                open(Route.post("/v1/deposits/size")).answerJson(Object.class, request -> request.takeBody().length),
                 open(Route.get("/hang")).answerLater(json, request -> new CompletableFuture<>()),
                 open(Route.get("/pending")).answerLater(json, request -> {
                     request.progress().setTransaction(Hash.ZERO);
@@ -134,6 +135,16 @@ class HttpConnectionTest {
         after(MOMENT);
         assertThat(channel.isOpen()).isFalse();
         assertThat(placesInUse("connections")).isZero();
+    }
+
+    @Test
+    void aDepositGetsMoreTimeOnlyForWhatHasArrived() {
+        send(head("POST /v1/deposits/size", "Content-Length: 8000000"));
+        send("x".repeat(320 << 10));
+
+        assertThat(after(TIMEOUT.multipliedBy(2).minus(MOMENT))).isEmpty();
+        assertThat(after(MOMENT)).startsWith("HTTP/1.1 408");
+        assertThat(placesInUse("bytes")).isZero();
     }
 
     @Test

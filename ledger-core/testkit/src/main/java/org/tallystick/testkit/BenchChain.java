@@ -1,0 +1,282 @@
+package org.tallystick.testkit;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.internal.execution.AccountValidator;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.execution.ContractStateReader;
+import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.mempool.TransactionValidator;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.trie.BucketTrie;
+import org.tallystick.internal.trie.StateTree;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
+import org.tallystick.spi.consensus.EpochInfo;
+
+/** The state, clock and keys of a {@link ContractBench}, and the execution of bytes on them. For one thread. */
+final class BenchChain {
+    private static final MockSigner DEFAULT_SIGNER = MockSigner.numbered(1);
+    private static final Bytes DEFAULT_ACCOUNT =
+            AccountCodec.encode(new AccountRecord(List.of(DEFAULT_SIGNER.publicKey()), 1, List.of()));
+    private static final Duration VALIDITY = Duration.ofMinutes(1);
+    private static final Duration BLOCK_INTERVAL = Duration.ofSeconds(1);
+    private static final Instant START = Instant.parse("2023-11-14T22:13:20Z");
+    private static final byte ACCOUNT_KEY_TAG = 'a'; // the first byte of StateKey.account
+
+    private final Hash chainId;
+    private final BenchContracts contracts;
+    private final boolean everyAccountExists;
+    private final Map<StateKey, MockSigner> signersByAccount = new HashMap<>();
+    private final Map<HashedKey, Bytes> state = new HashMap<>();
+    private LedgerConfig config;
+    private StateTree tree = BucketTrie.inMemory();
+    private long height;
+    private Instant lastBlockTime = START;
+
+    /** Calls that set the scene for a test. */
+    interface Preparation {
+        void run() throws ContractRevert;
+    }
+
+    /** @param everyAccountExists whether an account without a signer of its own belongs to the default signer */
+    BenchChain(Hash chainId, LedgerConfig config, BenchContracts contracts, boolean everyAccountExists) {
+        this.chainId = chainId;
+        this.config = config;
+        this.contracts = contracts;
+        this.everyAccountExists = everyAccountExists;
+    }
+
+    Hash chainId() {
+        return chainId;
+    }
+
+    LedgerConfig config() {
+        return config;
+    }
+
+    void setConfig(LedgerConfig next) {
+        config = next;
+    }
+
+    /** The account of a key, for which the bench signs from now on. */
+    AccountId accountOf(MockSigner signer) {
+        AccountId account = AccountCodec.idOf(signer.publicKey());
+        signersByAccount.put(StateKey.account(account), signer);
+        return account;
+    }
+
+    MockSigner signer(AccountId account) {
+        return signersByAccount.getOrDefault(StateKey.account(account), DEFAULT_SIGNER);
+    }
+
+    Instant now() {
+        return lastBlockTime.plus(BLOCK_INTERVAL);
+    }
+
+    long nextHeight() {
+        return height + 1;
+    }
+
+    void advance(Duration by) {
+        lastBlockTime = lastBlockTime.plus(by);
+    }
+
+    void skip(long blocks) {
+        height += blocks;
+        advance(BLOCK_INTERVAL.multipliedBy(blocks));
+    }
+
+    /** Makes calls that take neither time nor a height, so that what the test has computed from those still holds. */
+    void prepare(Preparation calls) throws ContractRevert {
+        long heightBefore = height;
+        Instant timeBefore = lastBlockTime;
+        try {
+            calls.run();
+        } finally {
+            height = heightBefore;
+            lastBlockTime = timeBefore;
+        }
+    }
+
+    /** The next transaction of an account. */
+    SignedTransaction sign(AccountId sender, ContractId contract, Bytes call) {
+        Transaction body = Transaction.builder(chainId, sender)
+                .place(0, AccountValidator.nextSequence(state::get, sender, 0))
+                .validUntil(now().plus(VALIDITY))
+                .call(contract, call)
+                .build();
+        return TransactionCodec.sign(body, List.of(signer(sender)));
+    }
+
+    /**
+     * Executes a transaction as a block of its own.
+     *
+     * @throws IllegalStateException when the ledger rejects it, or leaves it out
+     */
+    BenchRun execute(SignedTransaction transaction) {
+        EncodedTransaction encoded = EncodedTransaction.of(transaction);
+        TransactionValidator rules =
+                new TransactionValidator(chainId, () -> Parameters.DEFAULT, contracts::running, new MockVerifier(), 0);
+        rules.checkForm(encoded).ifPresent(rejection -> {
+            throw new IllegalStateException("the ledger rejects the call: " + rejection);
+        });
+        if (!rules.signaturesGood(List.of(encoded))[0]) {
+            throw new IllegalStateException("the ledger rejects the call: a signature is wrong");
+        }
+        BenchRun run = run(contracts.running(), encoded);
+        run.violation().ifPresent(violation -> {
+            throw new IllegalStateException(
+                    "the ledger leaves the call out: " + violation, run.thrown().orElse(null));
+        });
+        // The test's own classes have no brake, so they get only what has ended under one.
+        contracts.twins().ifPresent(twins -> run.requireSame(run(twins, encoded)));
+        skip(1);
+        tree = run.executed().tree();
+        store(run.executed().changes());
+        return run;
+    }
+
+    /** Executes a transaction on a made-up parent. Changes nothing here. */
+    private BenchRun run(ContractSet executing, EncodedTransaction transaction) {
+        Hash none = Hash.ZERO;
+        BlockHeader header = new BlockHeader(
+                chainId,
+                height,
+                none,
+                lastBlockTime.toEpochMilli(),
+                DEFAULT_SIGNER.publicKey(),
+                0,
+                none,
+                none,
+                tree.root(),
+                none,
+                none,
+                none,
+                Bytes.EMPTY);
+        BlockState parent = new BlockState(
+                header,
+                ContractBench.hashOf(height),
+                tree,
+                MerkleFrontier.EMPTY,
+                this::stored,
+                new EpochInfo(config, 0),
+                Versions.NONE,
+                ContractBench::hashOf);
+        Execution execution = new Execution(executing, parent, now().toEpochMilli());
+        return new BenchRun(execution.add(transaction), execution.finish(), execution.lastThrown());
+    }
+
+    /** Reverts as the contract does if it cannot read a call, which a node would reject on submission. */
+    void requireReadable(ContractId contract, Bytes call) throws ContractRevert {
+        braked(() -> contracts.running().find(contract).orElseThrow().decode(call));
+    }
+
+    Bytes query(ContractId contract, Bytes request) throws ContractRevert {
+        Optional<ContractSet> twins = contracts.twins();
+        try {
+            Bytes answer = query(contracts.running(), contract, request);
+            if (twins.isPresent() && !answer.equals(query(twins.get(), contract, request))) {
+                throw new AssertionError("the query has another answer at each execution");
+            }
+            return answer;
+        } catch (ContractRevert revert) {
+            if (twins.isPresent()) {
+                query(twins.get(), contract, request); // reverts too
+                throw new AssertionError("the query reverts only at one of two executions", revert);
+            }
+            throw revert;
+        }
+    }
+
+    private Bytes query(ContractSet answering, ContractId contract, Bytes request) throws ContractRevert {
+        ContractStateReader reader = new ContractStateReader(answering, contract, state::get);
+        return braked(() -> answering.find(contract).orElseThrow().query(request, reader));
+    }
+
+    private static <T> T braked(Brake.Work<T, ContractRevert> work) throws ContractRevert {
+        try {
+            return Brake.forQuery().run(work);
+        } catch (BrakeError stop) {
+            throw new IllegalStateException("on the ledger this ends with " + stop.getMessage(), stop);
+        }
+    }
+
+    /** The value of a key, or null. */
+    private Bytes stored(HashedKey key) {
+        Bytes value = state.get(key);
+        boolean isMadeUp = value == null && everyAccountExists && isAccount(key.key());
+        return isMadeUp && !signersByAccount.containsKey(key.key()) ? DEFAULT_ACCOUNT : value;
+    }
+
+    private static boolean isAccount(StateKey key) {
+        return key.space().isEmpty() && key.key().get(0) == ACCOUNT_KEY_TAG;
+    }
+
+    /** Changes the state without a call. */
+    void write(Map<HashedKey, Optional<Bytes>> changes) {
+        tree = tree.with(Execution.treeChanges(changes));
+        store(changes);
+    }
+
+    /** The same for values of one contract. */
+    void write(ContractId contract, Map<Bytes, Bytes> values) {
+        Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
+        values.forEach((key, value) -> changes.put(HashedKey.of(StateKey.of(contract, key)), Optional.of(value)));
+        write(changes);
+    }
+
+    private void store(Map<HashedKey, Optional<Bytes>> changes) {
+        changes.forEach((key, value) -> {
+            state.remove(key);
+            value.ifPresent(present -> state.put(key, present));
+        });
+    }
+
+    SortedMap<Bytes, Bytes> stateOf(ContractId contract) {
+        SortedMap<Bytes, Bytes> own = new TreeMap<>();
+        state.forEach((key, value) -> {
+            if (key.key().space().equals(contract.name())) {
+                own.put(key.key().key(), value);
+            }
+        });
+        return own;
+    }
+
+    void replaceStateOf(ContractId contract, Map<Bytes, Bytes> replacement) {
+        Map<HashedKey, Optional<Bytes>> removals = new HashMap<>();
+        stateOf(contract)
+                .keySet()
+                .forEach(key -> removals.put(HashedKey.of(StateKey.of(contract, key)), Optional.empty()));
+        write(removals);
+        write(contract, replacement);
+    }
+
+    Hash stateRoot() {
+        return tree.root();
+    }
+}

@@ -1,0 +1,258 @@
+package org.tallystick.testkit;
+
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.schema.SchemaEvolution;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+
+/**
+ * The contracts of a {@link ContractBench}: what runs of each, and the test's own instance, which encodes and decodes. For one
+ * thread.
+ */
+final class BenchContracts {
+    private static final List<RecordContract> BUILT_IN = BuiltInContracts.with(new GovernanceContract());
+    private static final RecordContract BATCH = new BatchContract();
+    private static final int MAX_CACHED_VERSIONS = 16;
+
+    /** A breakpoint stops in every class of its name, so a second execution would stop at it again. */
+    private static final boolean IS_DEBUGGED = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .anyMatch(argument -> argument.contains("jdwp"));
+
+    /** Loaded contracts are immutable, so all benches share them. An entry ends with the class of the test's own instance. */
+    private static final ClassValue<Map<Hash, Contract<?>>> LOADED = new ClassValue<>() {
+        @Override
+        protected Map<Hash, Contract<?>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
+    /**
+     * A contract in force.
+     *
+     * @param running what a node would execute
+     * @param twin the same from the test's own classes, if the test has that very code; else {@code running}
+     * @param code empty for a contract that is built in
+     */
+    private record Version(Contract<?> running, Contract<?> twin, Optional<ContractCode> code) {
+        static Version asItIs(Contract<?> contract) {
+            return new Version(contract, contract, Optional.empty());
+        }
+
+        static Version of(ContractCode code) {
+            Contract<?> loaded = LoadedCode.load(code);
+            return new Version(loaded, loaded, Optional.of(code));
+        }
+
+        Bytes schema() {
+            return code.map(ContractCode::schema)
+                    .orElseGet(() -> running.asRecords()
+                            .map(records -> Bytes.utf8(records.codec().schema().toJson()))
+                            .orElse(Bytes.EMPTY));
+        }
+    }
+
+    private final boolean loadsCode;
+    private final Map<ContractId, Version> inForce = new LinkedHashMap<>();
+    private final Map<ContractId, List<Version>> replaced = new HashMap<>(); // oldest first
+    private final Map<ContractId, Contract<?>> clients = new HashMap<>();
+    private final Map<Class<?>, ContractCodec> codecsByRecord = new HashMap<>();
+    private ContractSet running; // null after a change, as the next
+    private ContractSet twins;
+
+    /** @param loadsCode false only for tests of the core, whose contracts stand in packages that no node accepts */
+    BenchContracts(List<Contract<?>> own, boolean loadsCode) {
+        this.loadsCode = loadsCode;
+        addClient(BATCH);
+        for (Contract<?> contract : own) {
+            if (has(contract.id())) {
+                throw new IllegalArgumentException("two contracts have the id " + contract.id() + "; use upgrade");
+            }
+            put(versionOf(contract));
+            addClient(contract);
+        }
+    }
+
+    private Version versionOf(Contract<?> own) {
+        boolean isBuiltIn = Stream.concat(BUILT_IN.stream(), Stream.of(BATCH))
+                .anyMatch(builtIn -> builtIn.getClass() == own.getClass());
+        if (isBuiltIn || !loadsCode) {
+            return Version.asItIs(own);
+        }
+        if (builtIn(own.id()).isPresent()) {
+            throw new IllegalArgumentException(own.id() + " is the id of a built-in contract; give yours another");
+        }
+        ContractCode code = CodePackager.of(own);
+        Map<Hash, Contract<?>> loaded = LOADED.get(own.getClass());
+        if (loaded.size() > MAX_CACHED_VERSIONS) {
+            loaded.clear();
+        }
+        return new Version(loaded.computeIfAbsent(code.hash(), hash -> LoadedCode.load(code)), own, Optional.of(code));
+    }
+
+    private static Optional<RecordContract> builtIn(ContractId id) {
+        return BUILT_IN.stream().filter(contract -> contract.id().equals(id)).findFirst();
+    }
+
+    private void put(Version version) {
+        inForce.put(version.running().id(), version);
+        running = null;
+        twins = null;
+    }
+
+    private void addClient(Contract<?> own) {
+        clients.put(own.id(), own);
+        own.asRecords()
+                .map(RecordContract::codec)
+                .ifPresent(codec -> codec.types().forEach(type -> codecsByRecord.put(type, codec)));
+    }
+
+    boolean has(ContractId id) {
+        return inForce.containsKey(id);
+    }
+
+    /** Whether the test has given a contract whose class has a binary name. */
+    boolean hasClass(String name) {
+        return clients.values().stream()
+                .anyMatch(own -> own.getClass().getName().equals(name));
+    }
+
+    /** Adds the built-in contract of an id, if there is one and the bench lacks it. */
+    void addBuiltIn(ContractId id) {
+        builtIn(id).filter(contract -> !has(id)).ifPresent(contract -> {
+            put(Version.asItIs(contract));
+            addClient(contract);
+        });
+    }
+
+    /**
+     * Runs some code as the first version of its contract.
+     *
+     * @throws IllegalArgumentException when the test's classes would misread its records
+     */
+    void begin(ContractCode code) {
+        if (has(code.id()) && inForce.get(code.id()).code().equals(Optional.of(code))) {
+            return;
+        }
+        Version kept = Version.of(code);
+        requireReadableByClient(kept);
+        put(kept);
+    }
+
+    private void requireReadableByClient(Version version) {
+        ContractId id = version.running().id();
+        Optional<ContractCodec> client = codecOf(id);
+        Optional<RecordContract> records = version.running().asRecords();
+        if (client.isPresent() && records.isPresent()) {
+            requireNone(
+                    "the test's classes do not fit version " + version.running().version() + " of " + id,
+                    SchemaEvolution.conflicts(
+                            records.get().codec().schema(), client.get().schema()));
+        }
+    }
+
+    void upgrade(Contract<?> next) {
+        Version version = versionOf(next);
+        requireReleasable(version);
+        replaceBy(version);
+        addClient(next);
+    }
+
+    void upgrade(ContractCode next) {
+        Version version = Version.of(next);
+        requireReleasable(version);
+        requireReadableByClient(version);
+        replaceBy(version);
+    }
+
+    private List<Version> history(ContractId id) {
+        List<Version> all = new ArrayList<>(replaced.getOrDefault(id, List.of()));
+        if (has(id)) {
+            all.add(inForce.get(id));
+        }
+        return all;
+    }
+
+    private void requireReleasable(Version next) {
+        ContractId id = next.running().id();
+        int number = next.running().version();
+        List<String> problems = new ArrayList<>();
+        if (has(id) && number <= inForce.get(id).running().version()) {
+            problems.add("its number is not above " + inForce.get(id).running().version() + ", which is in force");
+        } else {
+            List<Bytes> schemas = history(id).stream().map(Version::schema).toList();
+            problems.addAll(SchemaEvolution.problems(schemas, id, number, next.schema()));
+        }
+        requireNone("a ledger refuses version " + number + " of " + id, problems);
+    }
+
+    private void replaceBy(Version next) {
+        ContractId id = next.running().id();
+        replaced.put(id, history(id));
+        put(next);
+    }
+
+    private static void requireNone(String subject, List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(subject + ": " + String.join("; ", problems));
+        }
+    }
+
+    /** The contract that was given first. */
+    ContractId first() {
+        return inForce.keySet().iterator().next();
+    }
+
+    /** What a node would execute. */
+    ContractSet running() {
+        if (running == null) {
+            running = ContractSet.of(
+                    inForce.values().stream().<Contract<?>>map(Version::running).toList(), new MockVerifier());
+        }
+        return running;
+    }
+
+    /** The same code in the test's own classes, which coverage tools know; empty if there is no reason to run them. */
+    Optional<ContractSet> twins() {
+        if (IS_DEBUGGED
+                || inForce.values().stream().allMatch(version -> version.twin().equals(version.running()))) {
+            return Optional.empty();
+        } else if (twins == null) {
+            twins = ContractSet.of(
+                    inForce.values().stream().<Contract<?>>map(Version::twin).toList(), new MockVerifier());
+        }
+        return Optional.of(twins);
+    }
+
+    /** The test's codec for a call, query or statement. */
+    ContractCodec codecOf(Class<?> record) {
+        ContractCodec codec = codecsByRecord.get(record);
+        if (codec == null) {
+            throw new IllegalArgumentException("the bench has no contract with " + record.getName());
+        }
+        return codec;
+    }
+
+    /** Empty unless the test has given an instance of the contract, and that is made of records. */
+    Optional<ContractCodec> codecOf(ContractId id) {
+        return Optional.ofNullable(clients.get(id)).flatMap(Contract::asRecords).map(RecordContract::codec);
+    }
+}

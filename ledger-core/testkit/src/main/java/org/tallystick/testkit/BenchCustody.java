@@ -1,0 +1,144 @@
+package org.tallystick.testkit;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.api.LedgerAttachments.OpenAttachment;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.PersonalCodec;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.attachment.AttachmentContent;
+import org.tallystick.internal.attachment.SaltSource;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.proof.Disclosure;
+
+/** Plays the holders of a {@link ContractBench}: keeps attachments in memory, and signs for them. For one thread. */
+final class BenchCustody {
+    private static final int DAYS_OF_A_NEW_CLASS = 3_650;
+
+    private final ContractBench bench;
+    private final BenchChain chain;
+    private final BenchMembers members;
+    private final Map<Hash, Kept> kept = new HashMap<>();
+
+    private record Kept(AttachmentContent content, List<Part> parts) {}
+
+    private record Opened(Registration entry, List<Part> parts, AttachmentContent content) implements OpenAttachment {
+        @Override
+        public Disclosure disclose(String field) {
+            return content.disclose(parts, field);
+        }
+    }
+
+    BenchCustody(ContractBench bench, BenchChain chain, BenchMembers members) {
+        this.bench = bench;
+        this.chain = chain;
+        this.members = members;
+    }
+
+    /** Deposits an attachment, unless that has been done. */
+    void deposit(AccountId sender, Attachment<?> attachment) throws ContractRevert {
+        if (attachment.draft().isEmpty()) {
+            return;
+        }
+        Attachment.Undeposited draft = attachment.draft().get();
+        Class<?> type = draft.value().getClass();
+        String responsible =
+                draft.organisation().isPresent() ? draft.organisation().get() : members.organisationOf(sender);
+        DataClass dataClass =
+                new DataClass(responsible, type.getAnnotation(Personal.class).value());
+        chain.prepare(() -> arrangeHolders(dataClass));
+
+        DepositTerms terms = new DepositTerms(
+                type.getSimpleName(),
+                dataClass,
+                draft.subject().orElse(sender),
+                sender,
+                draft.replaces(),
+                chain.now().plus(AttachmentsContract.DEPOSIT_TIME));
+        Hash root = keep(terms, draft.value()).root();
+        byte[] message =
+                new Deposit(terms, root, List.of()).message(chain.chainId()).toArray();
+        List<TransactionSignature> custody = bench.query(new RulesOf(dataClass)).present().stream()
+                .map(Custodian::node)
+                .map(node -> new TransactionSignature(node, MockSigner.of(node).sign(message)))
+                .toList();
+        attachment.deposited(new Deposit(terms, root, custody));
+    }
+
+    /** The salts follow from the number of deposits, so a test gets the same commitments at each run. */
+    private AttachmentContent keep(DepositTerms terms, Record value) {
+        try {
+            List<Part> parts = new ArrayList<>();
+            for (Part part : PersonalCodec.of(value.getClass()).parts(value)) {
+                parts.add(new Part(part.name(), part.isBlob(), Blob.of(Bytes.wrap(part.bytes()))));
+            }
+            SaltSource salts = SaltSource.derivedFrom(Hash.ZERO, Sha256.hash(Bytes.utf8("deposit " + kept.size())));
+            AttachmentContent content =
+                    AttachmentContent.write(terms.hash(), parts, salts, OutputStream.nullOutputStream());
+            kept.put(content.commitment(), new Kept(content, parts));
+            return content;
+        } catch (MalformedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Makes a class that the test has not made, and lets its nodes consent unless the test plays them. */
+    private void arrangeHolders(DataClass dataClass) throws ContractRevert {
+        ClassRules rules;
+        try {
+            rules = bench.query(new RulesOf(dataClass));
+        } catch (ContractRevert unknownClass) {
+            bench.decide(new SetClass(dataClass, DAYS_OF_A_NEW_CLASS, 0, members.holders(dataClass.organisation())));
+            rules = bench.query(new RulesOf(dataClass));
+        }
+        for (Custodian invited : rules.invited()) {
+            checkIn(invited.node());
+        }
+    }
+
+    private void checkIn(PublicKey node) throws ContractRevert {
+        AccountId account = chain.accountOf(MockSigner.of(node));
+        if (bench.query(new DutiesOf(account)).store().equals(StoreMark.NONE)) {
+            StoreMark store = new StoreMark(account.hash(), 1);
+            bench.call(account, new CheckIn(store, false, List.of(AttachmentRecords.EVERY_ORGANISATION)));
+        }
+    }
+
+    OpenAttachment read(Hash commitment, AccountId reader, String purpose) throws ContractRevert {
+        Registration entry = bench.query(new RequireReader(commitment, reader, purpose, chain.now()));
+        Kept held = Optional.ofNullable(kept.get(commitment))
+                .orElseThrow(() -> new IllegalArgumentException("this bench has not deposited " + commitment));
+        return new Opened(entry, held.parts(), held.content());
+    }
+}

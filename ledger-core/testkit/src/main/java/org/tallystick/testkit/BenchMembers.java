@@ -1,0 +1,149 @@
+package org.tallystick.testkit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.members.Directory;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersState;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+
+/** The organisations and nodes of a {@link ContractBench}, made up as a test needs them. For one thread. */
+final class BenchMembers {
+    /** The only governor of {@link #FOUNDERS}. */
+    static final MockSigner GOVERNOR = keyOf("governor");
+
+    /** For a bench without a genesis. */
+    static final Genesis FOUNDERS = founders();
+
+    private final ContractBench bench;
+    private final BenchChain chain;
+    private final BenchContracts contracts;
+    private final Genesis genesis;
+
+    BenchMembers(ContractBench bench, BenchChain chain, BenchContracts contracts, Genesis genesis) {
+        this.bench = bench;
+        this.chain = chain;
+        this.contracts = contracts;
+        this.genesis = genesis;
+    }
+
+    private static MockSigner keyOf(String purpose) {
+        return MockSigner.numbered(
+                Integer.MAX_VALUE + 1L + Integer.toUnsignedLong(purpose.hashCode())); // no name has it
+    }
+
+    private static Validator validator(String name) {
+        return new Validator(name, keyOf("votes of " + name).publicKey(), nodeOf(name));
+    }
+
+    private static NodeId nodeOf(String organisation) {
+        return new NodeId(keyOf("node of " + organisation).publicKey());
+    }
+
+    private static Genesis founders() {
+        Genesis.Builder builder = Genesis.builder("bench", "none", Instant.EPOCH);
+        Stream.of(ContractBench.ORGANISATION, "second founder", "third founder", "fourth founder")
+                .map(BenchMembers::validator)
+                .forEach(builder::validator);
+        Governor governor = new Governor(
+                ContractBench.ORGANISATION,
+                AccountCodec.idOf(GOVERNOR.publicKey()),
+                keyOf("recovery").publicKey());
+        return builder.governance(new Governance(List.of(governor), 1, 1)).build();
+    }
+
+    private boolean isClosed() {
+        return contracts.has(MembersContract.ID);
+    }
+
+    /** Makes the founders members. From then on only admitted accounts can send. */
+    void close() {
+        contracts.addBuiltIn(MembersContract.ID);
+        chain.write(MembersContract.ID, MembersState.of(genesis));
+    }
+
+    void admit(String organisation, AccountId account) throws ContractRevert {
+        if (!isClosed()) {
+            List<Validator> validators = chain.config().validators().validators();
+            close();
+            for (Validator added : validators.subList(genesis.validators().size(), validators.size())) {
+                admitNode(added.name(), added.node());
+            }
+        }
+        decideFor(organisation, new MembersContract.AdmitAccount(organisation, account));
+    }
+
+    private void admitNode(String organisation, NodeId node) throws ContractRevert {
+        decideFor(organisation, new MembersContract.AdmitNode(organisation, node));
+    }
+
+    private void decideFor(String organisation, Call<?> call) throws ContractRevert {
+        if (directory().find(organisation).isPresent()) {
+            bench.decide(call);
+        } else {
+            bench.decide(new MembersContract.AdmitOrganisation(organisation), call);
+        }
+    }
+
+    private Directory directory() throws ContractRevert {
+        return bench.query(new MembersContract.AllMembers());
+    }
+
+    /** The organisation through whose node an account would send: its own, or else that of the first validator. */
+    String organisationOf(AccountId account) throws ContractRevert {
+        Optional<String> own = isClosed() ? bench.query(new MembersContract.OrganisationOf(account)) : Optional.empty();
+        return own.filter(name -> !name.isEmpty())
+                .orElse(genesis.validators().get(0).name());
+    }
+
+    /** A node of an organisation, which gets one if it has none, and another node if the ledger has one. */
+    List<PublicKey> holders(String organisation) throws ContractRevert {
+        NodeId own = isClosed() ? memberNode(organisation) : validatorNode(organisation);
+        Stream<NodeId> others =
+                chain.config().validators().validators().stream().map(Validator::node);
+        return Stream.concat(Stream.of(own), others)
+                .distinct()
+                .limit(2)
+                .map(NodeId::key)
+                .toList();
+    }
+
+    private NodeId memberNode(String organisation) throws ContractRevert {
+        Optional<NodeId> known = directory()
+                .find(organisation)
+                .flatMap(member -> member.nodes().stream().findFirst());
+        if (known.isEmpty()) {
+            admitNode(organisation, nodeOf(organisation));
+        }
+        return known.orElse(nodeOf(organisation));
+    }
+
+    /** Without members, only a validator has an organisation. */
+    private NodeId validatorNode(String organisation) {
+        LedgerConfig config = chain.config();
+        List<Validator> validators = new ArrayList<>(config.validators().validators());
+        for (Validator validator : validators) {
+            if (validator.name().equals(organisation)) {
+                return validator.node();
+            }
+        }
+        validators.add(validator(organisation));
+        ValidatorSet larger = new ValidatorSet(config.epoch(), validators);
+        chain.setConfig(new LedgerConfig(larger, config.parameters(), config.governance()));
+        return nodeOf(organisation);
+    }
+}

@@ -1,0 +1,118 @@
+package org.tallystick.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateValue;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Hash;
+
+/** One version after another on the bench. */
+class BenchVersionsTest {
+    private static final AccountId SENDER = new AccountId(Hash.ZERO);
+
+    /** Its settings stand for an edit of the class: each version counts in steps of its number. */
+    public static final class Counter extends RecordContract {
+        public record Settings(int version) {}
+
+        public record Count() implements Call<Long> {}
+
+        public record Counted(long total, long step) implements Event {}
+
+        private final StateValue<Long> total = value("total", Long.class);
+
+        public Counter() {
+            this(new Settings(1));
+        }
+
+        public Counter(Settings settings) {
+            super("counter", settings.version(), settings);
+            call(Counter.Count.class, (count, context) -> {
+                long next = total.get(context).orElse(0L) + settings.version();
+                total.set(context, next);
+                return next;
+            });
+        }
+    }
+
+    /** Drops the event. */
+    public static final class Silent extends RecordContract {
+        public record Count() implements Call<Long> {}
+
+        public Silent() {
+            super("counter", 2);
+            value("total", Long.class);
+            call(Silent.Count.class, (count, context) -> 0L);
+        }
+    }
+
+    /** Has it again, with its fields swapped. */
+    public static final class Swapped extends RecordContract {
+        public record Count() implements Call<Long> {}
+
+        public record Counted(long step, long total) implements Event {}
+
+        public Swapped() {
+            super("counter", 3);
+            value("total", Long.class);
+            call(Swapped.Count.class, (count, context) -> 0L);
+        }
+    }
+
+    private static Counter version(int number) {
+        return new Counter(new Counter.Settings(number));
+    }
+
+    @Test
+    void aTestGoesFromAReleasedJarThroughKeptCodeToItsOwnClass(@TempDir Path directory)
+            throws IOException, ContractRevert {
+        Path jar = directory.resolve("counter-1.jar");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            for (Map.Entry<String, Bytes> file :
+                    CodePackager.of(version(1)).classes().entrySet()) {
+                out.putNextEntry(new ZipEntry(file.getKey().replace('.', '/') + ".class"));
+                out.write(file.getValue().toArray());
+            }
+        }
+        ContractCode second = CodePackager.of(version(10));
+        ContractBench bench = new ContractBench(version(100)).startFrom(jar);
+        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(1);
+        bench.upgrade(second);
+        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(11);
+        bench.upgrade(version(100));
+        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(111);
+
+        assertThatIllegalStateException().isThrownBy(() -> bench.startFrom(second));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> bench.upgrade(version(100)))
+                .withMessageContaining("not above 100");
+    }
+
+    @Test
+    void aVersionIsHeldAgainstAllEarlierOnes() {
+        ContractBench bench = new ContractBench(version(1));
+        bench.upgrade(new Silent());
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> bench.upgrade(new Swapped()))
+                .withMessageContaining("Counted");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new ContractBench(new Swapped()).startFrom(CodePackager.of(version(1))))
+                .withMessageContaining("Counted");
+    }
+}
