@@ -1,0 +1,140 @@
+package org.tallystick.internal.code.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.objectweb.asm.Type;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.StateValue;
+import org.tallystick.internal.code.check.AllowList.Listed;
+import org.tallystick.internal.code.check.Members.Target;
+import org.tallystick.model.Amount;
+
+/** The allow list agrees with the JDK that runs the tests, and with the library. */
+class AllowListTest {
+    private final Members members = new Members(List.of());
+
+    @Test
+    void everyListedMemberExistsAndEveryFieldIsAConstant() throws Exception {
+        for (var entry : AllowList.types().entrySet()) {
+            Class<?> type = load(entry.getKey());
+            Listed listed = entry.getValue();
+            assertThat(declaredMembers(type)).as(type.getName()).containsAll(listed.members().keySet());
+            if (listed.parent() != null) {
+                assertThat(AllowList.types()).containsKey(listed.parent());
+                assertThat(load(listed.parent())).isAssignableFrom(type);
+            }
+        }
+    }
+
+    /** So code cannot get hold of an object of a class that the list does not know. */
+    @Test
+    void everyListedMemberGivesAListedType() {
+        Set<String> unknown = new TreeSet<>();
+        AllowList.types().forEach((owner, listed) -> {
+            for (String member : listed.members().keySet()) {
+                Type type = Type.getType(member.substring(Math.max(member.indexOf(' '), member.indexOf(')')) + 1));
+                Type element = type.getSort() == Type.ARRAY ? type.getElementType() : type;
+                if (element.getSort() == Type.OBJECT && !members.isKnown(element.getInternalName())) {
+                    unknown.add(owner + " " + member);
+                }
+            }
+        });
+        assertThat(unknown).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                CallContext.class,
+                StateReader.class,
+                RecordContract.class,
+                StateMap.class,
+                StateMap.Slice.class,
+                StateMap.Index.class,
+                StateMap.Index.Range.class,
+                StateValue.class,
+                Amount.class
+            })
+    void whatTheLibraryOffersToContractsIsListed(Class<?> type) {
+        int offered = type == RecordContract.class ? Modifier.PROTECTED : Modifier.PUBLIC;
+        List<String> missing = new ArrayList<>();
+        for (Method method : type.getDeclaredMethods()) {
+            String member = AllowList.key(method.getName(), Type.getMethodDescriptor(method));
+            boolean isMeant = (method.getModifiers() & offered) != 0
+                    && !method.isSynthetic()
+                    && !method.getName().equals("hashCode");
+            if (isMeant && members.resolve(Type.getInternalName(type), member) instanceof Target.Refused) {
+                missing.add(member);
+            }
+        }
+        assertThat(missing).as("lines that library.txt lacks for " + type.getName()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "contract/Membership,            removals ()J,                   true",
+        "contract/Membership,            <init> (Ljava/util/Optional;J)V, true",
+        "contract/Membership,            hashCode ()I,                   false",
+        "model/AccountRecord,            threshold ()I,                  true",
+        "model/AccountRecord,            <init> (Ljava/util/List;ILjava/util/List;)V, false",
+        "model/SignatureScheme,          ED25519 Lorg/tallystick/model/SignatureScheme;, true",
+        "model/SignatureScheme,          keySize ()I,                    false",
+        "contract/token/TokenContract,   <init> ()V,                     false",
+        "model/../model/AccountRecord,   threshold ()I,                  false",
+    })
+    void theRecordsAndEnumsOfTheLibraryAreAllowedAsData(String type, String member, boolean isAllowed) {
+        assertThat(members.resolve("org/tallystick/" + type, member) instanceof Target.Allowed)
+                .isEqualTo(isAllowed);
+    }
+
+    /** Trap 3. The charge of a member is found from a subtype too, where the most specific line counts. */
+    @ParameterizedTest
+    @CsvSource({
+        "java/util/ArrayList,         contains, (Ljava/lang/Object;)Z,             DEEP",
+        "java/util/TreeSet,           contains, (Ljava/lang/Object;)Z,             ARGUMENTS",
+        "java/util/List,              equals,   (Ljava/lang/Object;)Z,             DEEP",
+        "java/util/ArrayList,         <init>,   (I)V,                              COUNT",
+        "java/util/stream/LongStream, range,    (JJ)Ljava/util/stream/LongStream;, RANGE",
+        "java/lang/String,            indexOf,  (Ljava/lang/String;)I,             PRODUCT",
+        "[J,                          clone,    ()Ljava/lang/Object;,              SIZE",
+        "java/lang/Math,              abs,      (J)J,                              NONE",
+    })
+    void workInsideTheJdkHasACharge(String owner, String name, String descriptor, Charge charge) {
+        assertThat(members.charge(owner, name, descriptor)).isEqualTo(charge);
+    }
+
+    private static Class<?> load(String name) throws ClassNotFoundException {
+        return Class.forName(name.replace('/', '.'));
+    }
+
+    private static Set<String> declaredMembers(Class<?> type) {
+        Set<String> declared = new TreeSet<>();
+        for (Method method : type.getDeclaredMethods()) {
+            declared.add(AllowList.key(method.getName(), Type.getMethodDescriptor(method)));
+        }
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            declared.add(AllowList.key("<init>", Type.getConstructorDescriptor(constructor)));
+        }
+        for (Field field : type.getFields()) {
+            if (Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers())) {
+                declared.add(AllowList.key(field.getName(), Type.getDescriptor(field.getType())));
+            }
+        }
+        return declared;
+    }
+}

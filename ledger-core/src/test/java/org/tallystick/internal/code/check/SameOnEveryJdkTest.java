@@ -1,0 +1,51 @@
+package org.tallystick.internal.code.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+
+/**
+ * Traps 7 and 13: the listed members of the JDK do the same on the JDK that runs this test as on Java 17, where the digests were
+ * taken. A new member changes a digest: take the new one on 17, and run the test on 25. If it fails on a new JDK only, compare what
+ * {@link JdkBehaviour} records on both; nodes on that JDK are not safe until the difference is explained.
+ */
+class SameOnEveryJdkTest {
+    @Test
+    void numbersTextsAndDatesGiveTheSameResults() throws Exception {
+        String digests = JdkBehaviour.results().entrySet().stream()
+                .map(type -> type.getKey() + " " + digest(type.getValue()) + "\n")
+                .collect(Collectors.joining());
+        assertThat(digests).isEqualTo("""
+                Byte 852615d7522c
+                DayOfWeek 376d08072e53
+                Duration 276c35f5131e
+                Instant 30547fc4c9c4
+                Integer 6ac5df08d407
+                LocalDate 525b7fda1215
+                Long 97f243181db7
+                Math 48fb13b96db5
+                Month 9252fab02c74
+                Period 4efa044bed67
+                Short f68d7d7a1395
+                String 85ba911dff1e
+                YearMonth dc3fb4e9a551
+                """);
+    }
+
+    @Test
+    void streamsCallTheirFunctionsEquallyOftenAndInTheSameOrder() {
+        assertThat(digest(new JdkBehaviour().streams())).isEqualTo("a46065410ca5");
+    }
+
+    @Test
+    void collectionsCallTheirFunctionsEquallyOftenAndInTheSameOrder() {
+        assertThat(digest(new JdkBehaviour().collections())).isEqualTo("ef6a35989660");
+    }
+
+    private static String digest(String record) {
+        return Sha256.hash(Bytes.utf8(record)).toHex().substring(0, 12);
+    }
+}
