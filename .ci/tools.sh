@@ -1,4 +1,4 @@
-# For scripts that need other programs; they set root first. Gives the functions tools and acceptance_tools.
+# For scripts that need other programs; they set root first. Gives the functions tools, java_25 and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$PATH:$root/target/tools/usr/bin"
@@ -33,8 +33,31 @@ tools() {
     fi
 }
 
+# Sets JAVA_25_HOME to a JDK 25, for the test that runs nodes on two versions of Java. Installs one if it must and can.
+java_25() {
+    installed=$root/target/tools/java-25
+    find_java_25 && return 0
+    if command -v micromamba >/dev/null 2>&1; then
+        echo "Installing OpenJDK 25 from conda-forge" >&2
+        micromamba create -q -y -p "$installed" -c conda-forge 'openjdk=25' >/dev/null || true
+        find_java_25 && return 0
+    fi
+    echo "No JDK 25 found, so MixedJavaIT will be skipped: set JAVA_25_HOME to one." >&2
+}
+
+find_java_25() {
+    for home in "${JAVA_25_HOME:-}" "${JAVA_HOME_25_X64:-}" /usr/lib/jvm/*25* "$installed/lib/jvm"; do
+        if [ -x "$home/bin/java" ] && grep -qs '^JAVA_VERSION="25[."]' "$home/release"; then
+            export JAVA_25_HOME="$home"
+            return 0
+        fi
+    done
+    return 1
+}
+
 # Installs all that the acceptance tier starts.
 acceptance_tools() {
     tools chromium:chromium esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
         pgbouncer:pgbouncer nginx:nginx-light node:nodejs promtool:prometheus systemd-analyze:systemd
+    java_25
 }

@@ -157,10 +157,17 @@ public final class ChildJvm implements AutoCloseable {
         private final Map<String, String> environment = new HashMap<>();
         private Optional<Path> errorLog = Optional.empty();
         private Optional<Consumer<String>> lineListener = Optional.empty();
+        private Path javaHome = Path.of(System.getProperty("java.home"));
         private boolean watchesParent = true;
 
         private Command(Class<?> mainClass) {
             this.mainClass = mainClass;
+        }
+
+        /** Starts the child with another Java installation than that of this JVM. */
+        public Command javaHome(Path directory) {
+            javaHome = directory;
+            return this;
         }
 
         /** Adds options of the JVM, such as {@code -Xmx256m}. */
@@ -231,7 +238,7 @@ public final class ChildJvm implements AutoCloseable {
 
         private List<String> words(List<String> firstArguments) {
             List<String> words = new ArrayList<>();
-            words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            words.add(javaHome.resolve("bin").resolve("java").toString());
             words.addAll(jvmOptions);
             words.addAll(List.of("-cp", classPath()));
             if (watchesParent) {

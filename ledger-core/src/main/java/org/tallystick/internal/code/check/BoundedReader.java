@@ -64,7 +64,7 @@ final class BoundedReader extends ClassReader {
         if (text == null) {
             return null;
         }
-        spend(text.length() / 8);
+        spend(text.length());
         boolean namesAnnotations = (text.startsWith("Runtime") && text.endsWith("Annotations") && !text.contains("/"))
                 || text.equals("AnnotationDefault");
         return namesAnnotations ? text + "$skipped" : text;

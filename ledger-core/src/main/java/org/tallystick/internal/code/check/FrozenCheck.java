@@ -28,7 +28,7 @@ import org.tallystick.internal.code.check.AllowList.Trait;
  *
  * <p>It follows all that outlives a call: the fields of the contract, its settings, what its lambdas have captured, and the
  * static fields of its classes, with the constants of enums. It relies on {@link CodeCheck}, which keeps final fields final.
- * It calls no code of the contract. For any thread.
+ * Walking a view of a sorted map can call a comparator of the contract, so it runs under the brake. For any thread.
  */
 public final class FrozenCheck {
     /** The most references that are followed. */
@@ -56,6 +56,9 @@ public final class FrozenCheck {
                     Collections.unmodifiableNavigableMap(new TreeMap<>()))
             .map(Object::getClass)
             .collect(Collectors.toUnmodifiableSet());
+
+    /** The one comparator of the JDK that hands out what it holds: reversed again, it gives the original. */
+    private static final Class<?> REVERSED = Comparator.comparing(String::length).reversed().getClass();
 
     private final ClassLoader loader;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -127,6 +130,8 @@ public final class FrozenCheck {
         Class<?> type = held.value().getClass();
         if (isOwn(type)) {
             followFields(held, type, true);
+        } else if (type == REVERSED) {
+            follow(((Comparator<?>) held.value()).reversed(), held.holder(), false);
         } else if (isImmutable(held.value())) {
             return;
         } else if (CodeCheck.isReserved(type.getName()) && type.getName().startsWith("org.tallystick.")) {

@@ -167,7 +167,7 @@ final class OperandStack extends MethodVisitor {
     }
 
     private void flowTo(Label target) {
-        work.accept(stack.size());
+        work.accept(1 + stack.size());
         List<Operand> joined = new ArrayList<>(stackAt.getOrDefault(target, stack));
         for (int slot = 0; slot < stack.size(); slot++) {
             Operand other = joined.get(slot);
@@ -186,6 +186,7 @@ final class OperandStack extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
+        work.accept(1);
         if (opcode <= Opcodes.DCONST_1) {
             boolean isWide = opcode == Opcodes.LCONST_0 || opcode == Opcodes.LCONST_1 || opcode >= Opcodes.DCONST_0;
             replace(0, opcode == Opcodes.NOP ? 0 : isWide ? 2 : 1);
@@ -272,6 +273,11 @@ final class OperandStack extends MethodVisitor {
             case Opcodes.LSTORE, Opcodes.DSTORE -> replace(2, 0);
             default -> locals.put(slot, pop());
         }
+    }
+
+    @Override
+    public void visitIincInsn(int slot, int increment) {
+        work.accept(1);
     }
 
     @Override

@@ -36,6 +36,7 @@ class FrozenCheckTest {
             InLambda        | a lambda in sample.Holders$InLambda holds an array
             InJdkFunction   | InJdkFunction.isKnown holds a function of the JDK
             InComparator    | Order.calls can change
+            InReversed      | Order.calls can change
             InSettings      | Settings.rates holds an object of java.util.ArrayList
             InStatic        | InStatic.SEEN holds an object of java.util.ArrayList
             InEnum          | Singleton.seen holds an object of java.util.ArrayList

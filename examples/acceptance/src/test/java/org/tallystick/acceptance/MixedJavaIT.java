@@ -1,0 +1,184 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.tallystick.acceptance.RandomPlay.id;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.acceptance.RandomPlay.Move;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.examples.claims.SchoolCosts;
+import org.tallystick.examples.municipality.Casework;
+import org.tallystick.examples.quickstart.Guestbook;
+import org.tallystick.examples.upgrade.Visits;
+import org.tallystick.examples.voucher.Voucher;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.PublicKey;
+import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.node.cluster.LocalCluster;
+
+/**
+ * Trap 13: two validators on Java 17, in this JVM, and two on Java 25 run all example contracts under random play. No block is
+ * final without a vote from each version of Java, and at the end all four have the same roots.
+ */
+@Timeout(300)
+class MixedJavaIT {
+    private static final String TOWN = Casework.TOWN;
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final int MIN_ROUNDS = 15;
+    private static final int MAX_ROUNDS = 200;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void twoNodesOnJava17AndTwoOn25HaveEqualRoots() throws IOException {
+        String java25 = System.getenv("JAVA_25_HOME");
+        assumeTrue(java25 != null, "JAVA_25_HOME names no JDK 25; .ci/acceptance finds or installs one");
+        assumeTrue(Runtime.version().feature() == 17, "the tests themselves must run on Java 17");
+        try (LocalCluster cluster = found()) {
+            List<ChildJvm> others = List.of(spawn(cluster, 2, java25), spawn(cluster, 3, java25));
+            cluster.start(0, node -> node.holdFor(TOWN));
+            cluster.start(1, node -> node.holdFor(TOWN));
+            cluster.awaitRunning(0, 1);
+            long seed = Long.getLong("seed", System.nanoTime());
+            System.out.println("MixedJavaIT plays with -Dseed=" + seed);
+            RandomPlay play = new RandomPlay(seed, cluster);
+            admit(cluster, play);
+
+            play(cluster, play);
+
+            long height = cluster.node(0).head().height();
+            String roots = rootsAt(cluster.node(0), height);
+            assertThat(rootsAt(cluster.node(1), height)).isEqualTo(roots);
+            for (ChildJvm other : others) {
+                assertThat(other.ask(Long.toString(height))).isEqualTo("Java 25: " + roots);
+            }
+        }
+    }
+
+    private LocalCluster found() {
+        return LocalCluster.in(directory)
+                .names(TOWN, "neighbour", "province", "state")
+                .governors("council")
+                .genesis(Genesis.Builder::closedNetwork)
+                .builtInContracts(AttachmentsContract.ID)
+                .contract(new Guestbook())
+                .contract(new Visits())
+                .contract(new Voucher())
+                .contract(new SchoolCosts())
+                .contract(new Entitlement())
+                .contract(new Casework())
+                .contract(new Auction())
+                .found();
+    }
+
+    private static ChildJvm spawn(LocalCluster cluster, int index, String javaHome) throws IOException {
+        Path temporary = Files.createDirectories(cluster.directory(index).resolve("tmp")); // for native libraries
+        return cluster.spawn(
+                index,
+                ChildJvm.command(Validator.class)
+                        .javaHome(Path.of(javaHome))
+                        .jvmOptions("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+                        .jvmOptions("--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + temporary)
+                        .jvmOptions("-Duser.language=tr", "-Duser.timezone=Pacific/Kiritimati")
+                        .endsWithItsInput());
+    }
+
+    /** Admits the players, gives the officer the roles, and lets the two nodes in this JVM hold attachments. */
+    private static void admit(LocalCluster cluster, RandomPlay play) {
+        List<Call<?>> decision = new ArrayList<>();
+        Stream.concat(Stream.of(play.officer, play.shop), play.people.stream())
+                .forEach(player -> decision.add(new MembersContract.AdmitAccount(TOWN, id(player))));
+        for (String role : List.of(Entitlement.ISSUER, Entitlement.PAYER, "controller")) {
+            decision.add(new AccessContract.Grant(
+                    new AccessContract.Holder(role, id(play.officer), TOWN), AccessContract.Terms.UNLIMITED));
+        }
+        cluster.decide(decision.toArray(Call<?>[]::new));
+        DataClass benefits = new DataClass(TOWN, "benefits");
+        List<PublicKey> holders = Stream.of(0, 1)
+                .map(node -> cluster.identity(node).nodeKey().publicKey())
+                .toList();
+        Ledger town = cluster.node(0);
+        town.account(play.officer).call(new SetClass(benefits, 365, 0, holders)).join().resultOrThrow();
+        cluster.awaitHeight(town.head().height(), 1);
+        await().atMost(PATIENCE).until(() -> cluster.nodes().stream()
+                .allMatch(node -> node.query(new RulesOf(benefits)).join().invited().isEmpty()));
+    }
+
+    /** Plays until every kind of call has succeeded, and some have reverted. */
+    private static void play(LocalCluster cluster, RandomPlay play) {
+        Set<String> tried = new TreeSet<>();
+        Set<String> succeeded = new TreeSet<>();
+        Set<String> reasons = new TreeSet<>();
+        for (int round = 0; round < MIN_ROUNDS || (round < MAX_ROUNDS && !succeeded.equals(tried)); round++) {
+            List<CompletableFuture<? extends CallResult<?>>> results = new ArrayList<>();
+            for (Move move : play.nextRound()) {
+                results.add(cluster.node(0).account(move.sender()).call(move.call()));
+            }
+            for (var future : results) {
+                CallResult<?> result = future.join();
+                String kind = result.call().getClass().getName();
+                tried.add(kind);
+                Outcome outcome = result.receiptOrThrow().outcome();
+                if (outcome instanceof Outcome.Success) {
+                    succeeded.add(kind);
+                } else if (outcome instanceof Outcome.Reverted reverted) {
+                    reasons.add(reverted.code());
+                }
+            }
+        }
+        assertThat(succeeded).as("calls that succeeded; others reverted with " + reasons).isEqualTo(tried);
+        assertThat(reasons).hasSizeGreaterThan(3);
+    }
+
+    /** Blocks until a node has executed a block; it would fail if its own results differed from the header. */
+    private static String rootsAt(Ledger node, long height) {
+        await().atMost(PATIENCE).until(() -> node.head().height() >= height);
+        BlockHeader header = node.chain().block(height).join().orElseThrow().header();
+        return "state " + header.stateRoot() + ", receipts " + header.receiptRoot() + ", history " + header.historyRoot();
+    }
+
+    /** A node that has the contracts from the genesis only. It answers each height on its input with its roots. */
+    static final class Validator {
+        private Validator() {}
+
+        public static void main(String[] arguments) throws IOException {
+            LocalCluster cluster = LocalCluster.attach(Path.of(arguments[0]));
+            BufferedReader heights = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            try (Ledger node = cluster.builder(Integer.parseInt(arguments[1])).open()) {
+                heights.lines()
+                        .map(height -> rootsAt(node, Long.parseLong(height)))
+                        .forEach(roots ->
+                                System.out.println("Java " + Runtime.version().feature() + ": " + roots));
+            }
+        }
+    }
+}
