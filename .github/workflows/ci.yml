@@ -82,7 +82,9 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: | # the last is the default; MixedJavaIT needs both
+            25
+            17
           cache: maven
       - name: Test with real clusters, programs and a browser
         run: .ci/acceptance

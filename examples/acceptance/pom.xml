@@ -112,6 +112,28 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- MixedJavaIT runs the example contracts. A dependency on their module would make this one wait for all its tests. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/../src/main/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>org/tallystick/acceptance/**/*.java</include>
+                <include>**/Guestbook.java</include>
+                <include>**/SchoolCosts.java</include>
+                <include>**/Voucher.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

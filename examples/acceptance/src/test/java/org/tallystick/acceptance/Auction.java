@@ -50,6 +50,7 @@ public final class Auction extends RecordContract {
         List<String> lines = highest.stream()
                 .map(offer -> offer.amount() + " on " + offer.delivery().getDayOfWeek() + " " + offer.delivery())
                 .toList();
-        return String.join(", ", lines) + " after " + days.values().stream().findFirst().orElse(0L);
+        long daysOfFirst = days.values().stream().findFirst().orElse(0L);
+        return String.join(", ", lines) + " after " + daysOfFirst;
     }
 }

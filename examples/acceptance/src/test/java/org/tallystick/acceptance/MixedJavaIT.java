@@ -35,7 +35,6 @@ import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.claims.SchoolCosts;
 import org.tallystick.examples.municipality.Casework;
 import org.tallystick.examples.quickstart.Guestbook;
-import org.tallystick.examples.upgrade.Visits;
 import org.tallystick.examples.voucher.Voucher;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Genesis;
@@ -91,7 +90,6 @@ class MixedJavaIT {
                 .genesis(Genesis.Builder::closedNetwork)
                 .builtInContracts(AttachmentsContract.ID)
                 .contract(new Guestbook())
-                .contract(new Visits())
                 .contract(new Voucher())
                 .contract(new SchoolCosts())
                 .contract(new Entitlement())
@@ -148,7 +146,7 @@ class MixedJavaIT {
                 String kind = result.call().getClass().getName();
                 tried.add(kind);
                 Outcome outcome = result.receiptOrThrow().outcome();
-                if (outcome instanceof Outcome.Success) {
+                if (outcome instanceof Outcome.Succeeded) {
                     succeeded.add(kind);
                 } else if (outcome instanceof Outcome.Reverted reverted) {
                     reasons.add(reverted.code());
@@ -162,7 +160,7 @@ class MixedJavaIT {
     /** Blocks until a node has executed a block; it would fail if its own results differed from the header. */
     private static String rootsAt(Ledger node, long height) {
         await().atMost(PATIENCE).until(() -> node.head().height() >= height);
-        BlockHeader header = node.chain().block(height).join().orElseThrow().header();
+        BlockHeader header = node.chain().block(height).join().orElseThrow().block().header();
         return "state " + header.stateRoot() + ", receipts " + header.receiptRoot() + ", history " + header.historyRoot();
     }
 

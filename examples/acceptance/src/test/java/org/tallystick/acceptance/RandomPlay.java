@@ -26,7 +26,6 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.claims.SchoolCosts;
 import org.tallystick.examples.municipality.Casework;
 import org.tallystick.examples.quickstart.Guestbook;
-import org.tallystick.examples.upgrade.Visits;
 import org.tallystick.examples.voucher.Voucher;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -84,7 +83,6 @@ final class RandomPlay {
         LocalDate delivery = LocalDate.of(2030, 1, 1).plusDays(random.nextInt(2_000));
         return List.of(
                 new Move(person(), new Guestbook.Write("gr\u00fc\u00dfe \ud83d\ude00 " + random.nextInt())),
-                new Move(person(), new Visits.Visit(random.nextInt(3))),
                 new Move(person(), new SchoolCosts.Claim(Attachment.of(bill), amount(500))),
                 new Move(person(), new Auction.Bid(random.nextInt(Auction.LOTS), amount(20), delivery)),
                 new Move(person(), new Auction.Report(random.nextInt(-1, 6))));

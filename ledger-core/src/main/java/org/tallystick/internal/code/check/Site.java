@@ -115,7 +115,11 @@ final class Site {
 
     /** Refuses to turn a value into text, unless that text is the same on every node. */
     void requireText(String operandType) {
-        if (!members.isText(operandType)) {
+        if (operandType.equals(AllowList.OBJECT)) { // javac drops the type of what a generic method returns
+            refuse(
+                    "the text of Object",
+                    "put the value in a variable of its own type first; only some types have one text on every node");
+        } else if (!members.isText(operandType)) {
             boolean isNamed = !operandType.isEmpty() && !operandType.startsWith("[");
             refuse(
                     "the text of " + (isNamed ? Problems.simpleName(operandType) : "an object"),
