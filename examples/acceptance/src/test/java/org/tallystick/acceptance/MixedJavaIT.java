@@ -125,10 +125,17 @@ class MixedJavaIT {
                 .map(node -> cluster.identity(node).nodeKey().publicKey())
                 .toList();
         Ledger town = cluster.node(0);
-        town.account(play.officer).call(new SetClass(benefits, 365, 0, holders)).join().resultOrThrow();
+        town.account(play.officer)
+                .call(new SetClass(benefits, 365, 0, holders))
+                .join()
+                .resultOrThrow();
         cluster.awaitHeight(town.head().height(), 1);
-        await().atMost(PATIENCE).until(() -> cluster.nodes().stream()
-                .allMatch(node -> node.query(new RulesOf(benefits)).join().invited().isEmpty()));
+        await().atMost(PATIENCE)
+                .until(() -> cluster.nodes().stream()
+                        .allMatch(node -> node.query(new RulesOf(benefits))
+                                .join()
+                                .invited()
+                                .isEmpty()));
     }
 
     /** Plays until every kind of call has succeeded, and some have reverted. */
@@ -153,15 +160,19 @@ class MixedJavaIT {
                 }
             }
         }
-        assertThat(succeeded).as("calls that succeeded; others reverted with " + reasons).isEqualTo(tried);
+        assertThat(succeeded)
+                .as("calls that succeeded; others reverted with " + reasons)
+                .isEqualTo(tried);
         assertThat(reasons).hasSizeGreaterThan(3);
     }
 
     /** Blocks until a node has executed a block; it would fail if its own results differed from the header. */
     private static String rootsAt(Ledger node, long height) {
         await().atMost(PATIENCE).until(() -> node.head().height() >= height);
-        BlockHeader header = node.chain().block(height).join().orElseThrow().block().header();
-        return "state " + header.stateRoot() + ", receipts " + header.receiptRoot() + ", history " + header.historyRoot();
+        BlockHeader header =
+                node.chain().block(height).join().orElseThrow().block().header();
+        return "state " + header.stateRoot() + ", receipts " + header.receiptRoot() + ", history "
+                + header.historyRoot();
     }
 
     /** A node that has the contracts from the genesis only. It answers each height on its input with its roots. */

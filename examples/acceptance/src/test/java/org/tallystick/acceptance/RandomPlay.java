@@ -115,20 +115,31 @@ final class RandomPlay {
                 new Move(shop, new EntitlementRecords.Confirm(new PaymentId(id(buyerOf(round - 1)), 2 * round - 2))),
                 new Move(
                         shop,
-                        new EntitlementRecords.Refund(new PaymentId(id(buyerOf(round - 1)), 2 * round - 1), amount(90))),
+                        new EntitlementRecords.Refund(
+                                new PaymentId(id(buyerOf(round - 1)), 2 * round - 1), amount(90))),
                 new Move(mostly(officer), new EntitlementRecords.PayOut(SCHEME, id(shop))));
     }
 
     private List<Move> caseworkMoves() {
         var offer = new Casework.Offer(
-                "Sport", Casework.Form.BUDGET, amount(900), amount(900), 4, 17, 110, 130, List.of(Casework.Trade.SPORT));
+                "Sport",
+                Casework.Form.BUDGET,
+                amount(900),
+                amount(900),
+                4,
+                17,
+                110,
+                130,
+                List.of(Casework.Trade.SPORT));
         var dossier = new Casework.Dossier(new Casework.Question(Hash.ZERO, "question " + round, ""), scan());
         var first = new Casework.Credential(0, Optional.empty(), 0);
         var next = new Casework.Credential(1, Optional.of(id(person())), 0);
         return List.of(
                 new Move(mostly(officer), new Casework.Describe(new Scheme("s" + random.nextInt(5)), offer)),
                 new Move(mostly(officer), new Casework.BeginImport()),
-                new Move(officer, new Casework.FileDossier(Attachment.of(dossier).about(id(person())), Optional.empty())),
+                new Move(
+                        officer,
+                        new Casework.FileDossier(Attachment.of(dossier).about(id(person())), Optional.empty())),
                 new Move(officer, new Casework.SetCredential(id(person()).hash(), first, next)));
     }
 

@@ -58,7 +58,8 @@ public final class FrozenCheck {
             .collect(Collectors.toUnmodifiableSet());
 
     /** The one comparator of the JDK that hands out what it holds: reversed again, it gives the original. */
-    private static final Class<?> REVERSED = Comparator.comparing(String::length).reversed().getClass();
+    private static final Class<?> REVERSED =
+            Comparator.comparing(String::length).reversed().getClass();
 
     private final ClassLoader loader;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -33,7 +33,9 @@ class AllowListTest {
         for (var entry : AllowList.types().entrySet()) {
             Class<?> type = load(entry.getKey());
             Listed listed = entry.getValue();
-            assertThat(declaredMembers(type)).as(type.getName()).containsAll(listed.members().keySet());
+            assertThat(declaredMembers(type))
+                    .as(type.getName())
+                    .containsAll(listed.members().keySet());
             if (listed.parent() != null) {
                 assertThat(AllowList.types()).containsKey(listed.parent());
                 assertThat(load(listed.parent())).isAssignableFrom(type);
@@ -82,7 +84,9 @@ class AllowListTest {
                 missing.add(member);
             }
         }
-        assertThat(missing).as("lines that library.txt lacks for " + type.getName()).isEmpty();
+        assertThat(missing)
+                .as("lines that library.txt lacks for " + type.getName())
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -39,7 +39,8 @@ class HandMadeCodeTest {
     @Test
     void trap8ADynamicConstantIsRefused() {
         Handle invoke = bootstrap("java/lang/invoke/ConstantBootstraps", "invoke");
-        assertRefused("a dynamic constant", code -> code.visitLdcInsn(new ConstantDynamic("t", "J", invoke, NANO_TIME)));
+        assertRefused(
+                "a dynamic constant", code -> code.visitLdcInsn(new ConstantDynamic("t", "J", invoke, NANO_TIME)));
     }
 
     @Test
@@ -50,7 +51,8 @@ class HandMadeCodeTest {
     @ParameterizedTest
     @ValueSource(strings = {NAME, "java/lang/runtime/SwitchBootstraps", "java/lang/invoke/ConstantBootstraps"})
     void trap8OnlyLambdasConcatenationAndRecordsHaveBootstrapMethods(String owner) {
-        assertRefused("the bootstrap method", code -> code.visitInvokeDynamicInsn("x", "()V", bootstrap(owner, "make")));
+        assertRefused(
+                "the bootstrap method", code -> code.visitInvokeDynamicInsn("x", "()V", bootstrap(owner, "make")));
     }
 
     @Test
@@ -96,17 +98,19 @@ class HandMadeCodeTest {
             code.visitInsn(Opcodes.ICONST_1);
             code.visitInsn(Opcodes.IASTORE);
         });
-        assertRefused("the array of an enum or a switch", code -> { // one of two paths brings it
-            Label joined = new Label();
-            code.visitFieldInsn(Opcodes.GETSTATIC, NAME, "$SwitchMap", "[I");
-            code.visitVarInsn(Opcodes.ALOAD, 1);
-            code.visitJumpInsn(Opcodes.IFNULL, joined);
-            code.visitInsn(Opcodes.ICONST_0);
-            code.visitInsn(Opcodes.IALOAD);
-            code.visitIntInsn(Opcodes.NEWARRAY, Opcodes.T_INT);
-            code.visitLabel(joined);
-            code.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {"[I"});
-        });
+        assertRefused(
+                "the array of an enum or a switch",
+                code -> { // one of two paths brings it
+                    Label joined = new Label();
+                    code.visitFieldInsn(Opcodes.GETSTATIC, NAME, "$SwitchMap", "[I");
+                    code.visitVarInsn(Opcodes.ALOAD, 1);
+                    code.visitJumpInsn(Opcodes.IFNULL, joined);
+                    code.visitInsn(Opcodes.ICONST_0);
+                    code.visitInsn(Opcodes.IALOAD);
+                    code.visitIntInsn(Opcodes.NEWARRAY, Opcodes.T_INT);
+                    code.visitLabel(joined);
+                    code.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {"[I"});
+                });
     }
 
     @ParameterizedTest

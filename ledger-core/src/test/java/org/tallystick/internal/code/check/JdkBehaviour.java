@@ -50,7 +50,11 @@ final class JdkBehaviour {
                     List.of(Instant.ofEpochSecond(1_800_000_000, 500_001), Duration.ofSeconds(Long.MAX_VALUE)),
                     List.of(Duration.ZERO, Duration.ofNanos(-1), Duration.ofMillis(90_061_001), Duration.ofDays(-400)),
                     List.of(LocalDate.MIN, LocalDate.MAX, LocalDate.of(2024, 2, 29), LocalDate.of(-1, 1, 31)),
-                    List.of(YearMonth.of(2024, 2), YearMonth.of(-1, 12), YearMonth.of(10_000, 1), Period.of(1, -13, 31)),
+                    List.of(
+                            YearMonth.of(2024, 2),
+                            YearMonth.of(-1, 12),
+                            YearMonth.of(10_000, 1),
+                            Period.of(1, -13, 31)),
                     List.of(Month.FEBRUARY, Month.DECEMBER, DayOfWeek.SUNDAY, Period.ZERO),
                     List.of(ChronoUnit.MILLIS, ChronoUnit.HOURS, ChronoUnit.DAYS, ChronoUnit.MONTHS, ChronoUnit.YEARS))
             .<Object>flatMap(List::stream)
@@ -120,7 +124,9 @@ final class JdkBehaviour {
             for (UnaryOperator<Stream<Integer>> first : steps()) {
                 for (UnaryOperator<Stream<Integer>> second : steps()) {
                     for (Function<Stream<Integer>, Object> end : ends()) {
-                        note("=", end.apply(second.apply(first.apply(source.get().map(n -> note("s", n))))));
+                        note(
+                                "=",
+                                end.apply(second.apply(first.apply(source.get().map(n -> note("s", n))))));
                         note("=", end.apply(second.apply(first.apply(source.get()))));
                     }
                 }
@@ -175,8 +181,8 @@ final class JdkBehaviour {
         List<Integer> sorted = new ArrayList<>(NUMBERS);
         sorted.replaceAll(n -> note("a", n));
         sorted.sort(Comparator.comparing(n -> n % 3));
-        List<Collection<Integer>> collections =
-                List.of(sorted, new ArrayList<>(NUMBERS).subList(1, 6), new ArrayDeque<>(NUMBERS), new TreeSet<>(NUMBERS));
+        List<Collection<Integer>> collections = List.of(
+                sorted, new ArrayList<>(NUMBERS).subList(1, 6), new ArrayDeque<>(NUMBERS), new TreeSet<>(NUMBERS));
         for (Collection<Integer> numbers : collections) {
             note("=", Collections.max(numbers, Comparator.comparing(n -> n % 2)));
             numbers.removeIf(n -> note("r", n) % 2 == 0);
