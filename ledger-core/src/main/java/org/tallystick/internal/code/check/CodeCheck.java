@@ -83,7 +83,7 @@ public final class CodeCheck {
                 }
             }
             problems.add(place, fault.get(), COMPILE_WITH_JAVAC);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) { // ASM throws both
             refuseAsMalformed(name, problems);
         }
         return Optional.empty();
@@ -111,7 +111,7 @@ public final class CodeCheck {
             try {
                 BoundedReader reader = new BoundedReader(code.classes().get(name));
                 ClassCheck.run(new Site(type, members, purity, problems), reader, contract.contains(type.name()));
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | AssertionError e) { // ASM throws both
                 refuseAsMalformed(name, problems);
             }
         }

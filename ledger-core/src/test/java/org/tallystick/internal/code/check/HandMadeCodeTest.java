@@ -172,6 +172,12 @@ class HandMadeCodeTest {
     }
 
     @Test
+    void trap10AFieldWithTheDescriptorOfAMethodIsMalformed() {
+        Bytes file = withMethod("run", code -> code.visitFieldInsn(Opcodes.GETSTATIC, NAME, "fixed", "()V"));
+        assertThat(problems(file)).anyMatch(problem -> problem.contains("malformed"));
+    }
+
+    @Test
     void trap10TheLengthOfAnAttributeIsNotBelieved() {
         byte[] file = bytesOf(newClass(Opcodes.V17, NAME, "java/lang/Object")).toArray();
         ByteBuffer sourceFile = ByteBuffer.wrap(file, file.length - 8, 8).slice(); // name, length, value
