@@ -14,7 +14,6 @@ data:
   TALLYSTICK_KEYS: /secrets/node.p12
   TALLYSTICK_ACCOUNT: /secrets/account.p12
   TALLYSTICK_GENESIS: /ledger/genesis.json
-  TALLYSTICK_CONTRACTS: /ledger
 ---
 apiVersion: apps/v1
 kind: StatefulSet

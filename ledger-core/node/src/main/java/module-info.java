@@ -8,7 +8,6 @@ module org.tallystick.node {
     requires transitive org.tallystick.projection;
     requires transitive org.tallystick.storage;
     requires java.logging;
-    requires org.objectweb.asm;
     requires org.slf4j;
 
     // Only the program needs these.

@@ -80,8 +80,6 @@ import org.tallystick.contracts.entitlement.EntitlementRecords.State;
 import org.tallystick.contracts.entitlement.EntitlementRecords.Terms;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
-import org.tallystick.examples.upgrade.Visits;
-import org.tallystick.examples.upgrade.VisitsV2;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractCode;

@@ -65,6 +65,9 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     /** The name of the key in an account's key file. */
     public static final String ACCOUNT_KEY = "account";
 
+    /** The name of a ledger that {@link #alone} founds. */
+    public static final String DEVELOPMENT_NETWORK = "development";
+
     /** HOST:PORT; the brackets around an IPv6 address are no part of the first group. */
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})");
 
@@ -211,28 +214,20 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         return identity;
     }
 
-    /** Begins a genesis with the engine bft, the built-in contracts, and the lowest version of each other contract. */
+    /** Begins a genesis with the engine bft, the built-in contracts, and the code of other contracts. */
     public static Genesis.Builder founding(String network, List<Contract<?>> contracts) {
         Genesis.Builder genesis = Genesis.builder(network, BftEngine.NAME, SystemRuntime.CLOCK.instant());
         for (ContractId builtIn :
                 List.of(TokenContract.ID, AccessContract.ID, AccountsContract.ID, AttachmentsContract.ID)) {
             genesis.contract(builtIn, 1);
         }
-        List<Contract<?>> lowestFirst = contracts.stream()
-                .sorted(Comparator.comparingInt(Contract::version))
-                .toList();
-        Set<ContractId> listed = new HashSet<>();
-        for (Contract<?> contract : lowestFirst) {
-            if (listed.add(contract.id())) {
-                genesis.contract(contract.ref());
-            }
-        }
+        contracts.forEach(contract -> genesis.contract(contract.ref()));
         return genesis;
     }
 
     /** The genesis of a ledger with one validator and one governor. */
     public static Genesis alone(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
-        return founding("development", contracts)
+        return founding(DEVELOPMENT_NETWORK, contracts)
                 .validator(identity.validator("developer"))
                 .governance(
                         new Governance(List.of(new Governor("developer", AccountCodec.idOf(governor), governor)), 1, 1))
@@ -293,7 +288,11 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         }
     }
 
-    /** A node with its contracts and without services. In development this founds its ledger, once. */
+    /**
+     * A node without services. In development this founds its ledger, once.
+     *
+     * @param contracts the host's typed clients; the node consents to exactly their code
+     */
     public LedgerBuilder builder(List<Contract<?>> contracts) {
         LedgerBuilder node = Ledger.builder()
                 .transport(transport())
@@ -305,6 +304,11 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         }
         Genesis genesis = genesis();
         contracts.forEach(node::contract);
+        governor().ifPresent(node::governor);
+        each(Setting.ACCEPTED_CODE, text -> node.acceptCode(Hash.fromHex(text)));
+        if (flag(Setting.ACCEPT_DECIDED_CODE)) {
+            node.acceptDecidedCode();
+        }
         each(Setting.RECOVERIES, text -> node.acceptRecovery(Hash.fromHex(text)));
         if (!text(Setting.CHECKPOINT).isEmpty()) {
             node.checkpoint(checkpoint());
@@ -321,6 +325,18 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
                         FileAttachmentStore.at(file("attachments")),
                         FileKeyVault.at(file("vault"), secret(Setting.PASSPHRASE_FILE)))
                 .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
+    }
+
+    /** The account whose approval of a release is this node's consent; empty for a host that has no account. */
+    private Optional<AccountId> governor() {
+        for (Setting setting : List.of(Setting.GOVERNOR, Setting.ACCOUNT_ID)) {
+            if (!text(setting).isEmpty()) {
+                return Optional.of(read(setting, AccountId::fromHex));
+            }
+        }
+        return Files.exists(path(Setting.ACCOUNT))
+                ? Optional.of(AccountCodec.idOf(account().publicKey()))
+                : Optional.empty();
     }
 
     private static Retention retention(String blocksToKeep) {

@@ -16,6 +16,9 @@ public enum Setting {
     PEERS("", "HOST:PORT of other nodes, with commas between them"),
     CHECKPOINT("", "A checkpoint file that the node trusts in place of the first validators; none if empty"),
     RECOVERIES("", "Ids of the recoveries that the node may follow"),
+    GOVERNOR("", "The id of the governor whose approval lets the node run code; the account if empty"),
+    ACCEPTED_CODE("", "Hashes of other code that the node may run"),
+    ACCEPT_DECIDED_CODE("false", "Whether the node runs all code that the governors decide on"),
     KEEP_BLOCKS("0", "The number of blocks to keep, from 256; 0 for all"),
     HOLD_FOR("", "Other organisations whose attachments this node consents to hold, or * for all"),
     AUDIT_HOURS("24", "The hours between two audits of the attachments and their other copies"),
@@ -24,7 +27,6 @@ public enum Setting {
             "true",
             "Whether the account makes the calls of all contracts that are due, and carries out delayed proposals"),
     PROJECTION("true", "Whether to write tables and events into the database"),
-    CONTRACTS("contracts", "The directory with the jars of contracts"),
     DATABASE_URL("", "jdbc:postgresql://HOST/DATABASE?user=USER; H2 in the directory if empty"),
     DATABASE_PASSWORD_FILE("", "The file with the database's password"),
     GATEWAY_LISTEN("", "HOST:PORT for HTTP and the page; none if empty"),
@@ -63,8 +65,8 @@ public enum Setting {
         return meaning;
     }
 
-    /** Whether only the program has it; a host has beans for contracts and its database. */
+    /** Whether only the program has it; a host has a bean for its database. */
     public boolean isOfProgram() {
-        return this == CONTRACTS || name().startsWith("DATABASE");
+        return name().startsWith("DATABASE");
     }
 }

@@ -8,7 +8,7 @@ import org.springframework.core.PriorityOrdered;
 import org.tallystick.contract.Contract;
 import org.tallystick.node.SettingException;
 
-/** Keeps aspects and proxies away from contracts: all nodes must run the same code, and an aspect runs in one host only. */
+/** Keeps aspects and proxies away from contracts: the code of a bean is read from its class, and a proxy has another one. */
 final class ContractBeans implements BeanPostProcessor, PriorityOrdered {
     /** Null keeps the bean as it is and skips the post-processors that follow, among them all that make proxies. */
     @Override

@@ -28,11 +28,15 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 
-/** Opens a node from the properties {@code tallystick.*}, with every bean that is a {@link Contract}. */
+/**
+ * Opens a node from the properties {@code tallystick.*}. Every bean that is a {@link Contract} is a typed client, and the
+ * node's consent to exactly that code.
+ */
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Import({
     ContractBeans.class,
+    ContractReleases.class,
     BeanClasses.class,
     LedgerTables.class,
     MigrationHooks.class,
@@ -50,7 +54,7 @@ public final class LedgerAutoConfiguration {
         List<Setting> all = Stream.of(Setting.values())
                 .filter(setting -> !setting.isOfProgram())
                 .toList();
-        List<String> known = Stream.concat(all.stream().map(Setting::key), Stream.of("enabled"))
+        List<String> known = Stream.concat(all.stream().map(Setting::key), Stream.of("enabled", "propose-releases"))
                 .map(PREFIX::concat)
                 .toList();
         rejectUnknownProperties(environment, known);

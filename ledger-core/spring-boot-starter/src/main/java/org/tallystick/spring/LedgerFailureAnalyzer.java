@@ -33,7 +33,7 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
             return null; // no failure to open, but for example a reverted call: Spring shows its stack trace
         } else if (message.contains("contract")) {
             action =
-                    "Make each version that the ledger runs a bean. With tallystick.development, delete the directory and the lists to begin anew.";
+                    "Leave released records as they are, and raise the version of an edited contract. With tallystick.development you can also delete the directory and the lists to begin anew.";
         }
         return new FailureAnalysis("The ledger cannot be opened: " + message + ".", action, cause);
     }

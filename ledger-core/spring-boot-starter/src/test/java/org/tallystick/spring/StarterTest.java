@@ -179,6 +179,15 @@ class StarterTest {
                 "true",
                 "description",
                 "Whether to open a node.")));
+        all.add(JsonText.object(
+                "name",
+                ContractReleases.PROPERTY,
+                "type",
+                "java.lang.Boolean",
+                "defaultValue",
+                "false",
+                "description",
+                "Whether the account proposes or approves the release of contract beans that are newer than the ledger's."));
         Stream.of(Setting.values())
                 .filter(setting -> !setting.isOfProgram())
                 .forEach(setting -> all.add(JsonText.object(
@@ -187,7 +196,7 @@ class StarterTest {
                         "type",
                         setting.key()
                                         .matches(
-                                                "peers|recoveries|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)")
+                                                "peers|recoveries|accepted-code|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)")
                                 ? "java.util.List<java.lang.String>"
                                 : "java.lang."
                                         + (setting.preset().matches("true|false")

@@ -91,7 +91,8 @@ public final class ContractJar {
         return named.get(0);
     }
 
-    static boolean isNamed(String binaryName, String name) {
+    /** Whether a name is the binary or the simple name of a class. */
+    public static boolean isNamed(String binaryName, String name) {
         return binaryName.equals(name) || binaryName.endsWith("." + name) || binaryName.endsWith("$" + name);
     }
 

@@ -1,5 +1,7 @@
 package org.tallystick.node.cli;
 
+import java.util.List;
+import org.tallystick.model.ContractCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +18,16 @@ import java.util.Map;
  *
  * @param workingDirectory the caller's
  * @param identities of the files, by their names in the command line
+ * @param code what the caller has packaged from the jars among them; the node opens no jar
  */
-record CallerFiles(Path workingDirectory, Map<String, String> identities) {
+record CallerFiles(Path workingDirectory, Map<String, String> identities, List<ContractCode> code) {
     /** For a command line that was typed in this process. */
     static CallerFiles in(Path workingDirectory) {
-        return new CallerFiles(workingDirectory, new HashMap<>());
+        return new CallerFiles(workingDirectory, new HashMap<>(), List.of());
+    }
+
+    CallerFiles with(List<ContractCode> packaged) {
+        return new CallerFiles(workingDirectory, identities, packaged);
     }
 
     /** Records what a word would name as a file. */

@@ -1,5 +1,10 @@
 package org.tallystick.node.cli;
 
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.util.ArrayList;
+import org.tallystick.model.ContractCode;
+import org.tallystick.internal.codec.ContractCodeCodec;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -39,7 +44,8 @@ import org.tallystick.node.Setting;
  * byte when it has room, and only then is the command sent: so a caller that gives up on a frozen node knows that nothing was
  * done.
  *
- * <p>Request and answer are each one JSON list, after which the sender shuts its output down:
+ * <p>Request and answer are each one JSON list, after which the sender shuts its output down. Before the request stands the {@linkplain
+ * CallerFiles#code() packaged code}: the number of contracts, and each one's length and encoding.
  *
  * <ul>
  *   <li>request: the caller's working directory, the pairs of {@link CallerFiles#identities()}, and the command's words;
@@ -50,6 +56,7 @@ final class ControlSocket {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
     private static final int MAX_COMMANDS = 16;
     private static final int MAX_REQUEST_BYTES = 4 << 20;
+    private static final int MAX_CONTRACTS = 64;
     private static final int MAX_FILE_NAME = 4_096;
     private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(30);
     private static final long RETRY_MS = 100;
@@ -111,10 +118,12 @@ final class ControlSocket {
     private static void answer(SocketChannel client, RunningNode node) {
         try (client) {
             client.write(ByteBuffer.allocate(1)); // the greeting
-            byte[] json = Channels.newInputStream(client).readNBytes(MAX_REQUEST_BYTES);
+            DataInputStream input = new DataInputStream(Channels.newInputStream(client));
+            List<ContractCode> packaged = readCode(input);
+            byte[] json = input.readNBytes(MAX_REQUEST_BYTES);
             List<JsonNode> request = JsonText.parse(json).list(PARTS_OF_MESSAGE);
             Map<String, String> identities = identitiesIn(request.get(1));
-            CallerFiles files = new CallerFiles(Path.of(request.get(0).text()), identities);
+            CallerFiles files = new CallerFiles(Path.of(request.get(0).text()), identities, packaged);
             String[] words = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
@@ -122,6 +131,33 @@ final class ControlSocket {
             write(client, List.of(code, out, err));
         } catch (IOException | MalformedException e) {
             LOG.debug("a command was broken off", e);
+        }
+    }
+
+    private static List<ContractCode> readCode(DataInputStream input) throws IOException, MalformedException {
+        List<ContractCode> packaged = new ArrayList<>();
+        for (int left = readSize(input, MAX_CONTRACTS); left > 0; left--) {
+            byte[] encoded = input.readNBytes(readSize(input, ContractCode.MAX_BYTES));
+            packaged.add(ContractCodeCodec.decode(Bytes.wrap(encoded)));
+        }
+        return packaged;
+    }
+
+    private static int readSize(DataInputStream input, int max) throws IOException {
+        int size = input.readInt();
+        if (size < 0 || size > max) {
+            throw new IOException("expected a size up to " + max + ", not " + size);
+        }
+        return size;
+    }
+
+    private static void writeCode(SocketChannel channel, List<ContractCode> packaged) throws IOException {
+        DataOutputStream output = new DataOutputStream(Channels.newOutputStream(channel));
+        output.writeInt(packaged.size());
+        for (ContractCode code : packaged) {
+            byte[] encoded = code.encode().toArray();
+            output.writeInt(encoded.length);
+            output.write(encoded);
         }
     }
 
@@ -178,6 +214,9 @@ final class ControlSocket {
     static int send(
             NodeSettings settings, Duration patience, CallerFiles files, List<String> words, Writer out, Writer err)
             throws InterruptedException {
+        if (files.code().size() > MAX_CONTRACTS) {
+            throw Exit.USAGE.because("a command takes at most " + MAX_CONTRACTS + " contracts; choose with --only");
+        }
         // Only the node knows which words name files, so every word and every value after = that could is identified.
         words.stream()
                 .flatMap(word -> Stream.of(
@@ -188,6 +227,7 @@ final class ControlSocket {
                 .map(file -> List.of(file.getKey(), file.getValue()))
                 .toList();
         try (SocketChannel node = connect(settings, patience)) {
+            writeCode(node, files.code());
             write(node, List.of(files.workingDirectory(), identities, words));
             List<JsonNode> answer =
                     JsonText.parse(Channels.newInputStream(node).readAllBytes()).list(PARTS_OF_MESSAGE);

@@ -31,7 +31,7 @@ enum Exit {
     KEYS("a key file cannot be opened, as with a wrong passphrase"),
     OTHER_LEDGER("a genesis, store or backup of another ledger"),
     IN_USE("the store or a port is in use"),
-    CONTRACTS("a contract's jar cannot be used"),
+    CONTRACTS("a jar or a contract's code cannot be used, or differs"),
     DAMAGED("a store or backup is damaged, or the disk fails"),
     NOT_READY("the node does not run, or calls cannot become final"),
     ATTENTION("the ledger works, but something needs attention"),

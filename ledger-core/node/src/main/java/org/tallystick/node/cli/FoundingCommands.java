@@ -1,5 +1,7 @@
 package org.tallystick.node.cli;
 
+import picocli.CommandLine;
+import org.tallystick.model.ContractRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +80,6 @@ final class FoundingCommands {
             PrivateKey recoveryKey =
                     KeyFile.openOrCreate(recovery, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
             MemberCard card = new MemberCard(validator, new Governor(name, account, recoveryKey.publicKey()));
-            Files.createDirectories(settings.path(Setting.CONTRACTS));
             if (!Files.exists(settings.file(Tallystick.FILE))) {
                 writeText(settings.file(Tallystick.FILE), settingsTemplate());
             }
@@ -106,7 +107,7 @@ final class FoundingCommands {
         }
     }
 
-    @Command(name = "found", description = "Write a genesis from the founders' cards and this node's contracts.")
+    @Command(name = "found", description = "Write a genesis from the founders' cards.")
     static final class Found implements Local {
         @Parameters(index = "0", paramLabel = "NETWORK", description = "The ledger's name.")
         private String network;
@@ -130,6 +131,12 @@ final class FoundingCommands {
                 description = "For dates: Europe/Amsterdam, or a POSIX TZ rule. Default: UTC.")
         private String timeZone = "UTC";
 
+        @Option(names = "--jar", paramLabel = "JAR", description = "Its contracts begin with the ledger. Repeatable.")
+        private List<Path> jars = new ArrayList<>();
+
+        @CommandLine.Mixin
+        private JarOptions jarOptions;
+
         @Option(names = "--any-account", description = "Let accounts make calls without being admitted.")
         private boolean anyAccount;
 
@@ -142,7 +149,8 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            Genesis.Builder builder = NodeSettings.founding(network, ContractJars.load(program.settings()));
+            Genesis.Builder builder = NodeSettings.founding(network, List.of());
+            jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<Governor> governors = new ArrayList<>();
             for (Path file : files) {
                 MemberCard card = MemberCard.read(file);
@@ -184,10 +192,14 @@ final class FoundingCommands {
                 commaSeparated(genesis.validators().validators().stream().map(Validator::name));
         String contracts = commaSeparated(
                 genesis.contracts().stream().map(contract -> contract.id().name()));
+        String code = genesis.contracts().stream()
+                .flatMap(contract -> contract.code().stream())
+                .map(version -> "Code:       " + CodeCommands.line(version) + "\n")
+                .collect(Collectors.joining());
         return "Validators: " + validators + "; " + genesis.validators().maxFaulty() + " may fail\n"
                 + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
                 + "Time zone:  " + genesis.parameters().timeZone() + "\n"
-                + "Contracts:  " + contracts + "\n";
+                + "Contracts:  " + contracts + "\n" + code;
     }
 
     private static String governorsLine(Governance governance) {

@@ -1,5 +1,7 @@
 package org.tallystick.node.cli;
 
+import java.nio.file.Path;
+import org.tallystick.model.ContractCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +50,7 @@ final class GovernanceCommands {
             footerHeading = "%nChanges:%n",
             footer = {
                 "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
-                "  release CONTRACT                   the highest version that this node has",
+                "  release JAR                        its contracts that have changed",
                 "  admit CARD                         an organisation's node and account",
                 "  add CARD                           a validator, once it is admitted",
                 "  replace VALIDATOR CARD             a validator by another, likewise",
@@ -73,6 +75,15 @@ final class GovernanceCommands {
         @Option(names = "--dry-run", description = "Only show what it would change.")
         private boolean dryRun;
 
+        @Option(
+                names = "--height",
+                paramLabel = "BLOCK",
+                description = "The first block of released code. Default: as soon as possible.")
+        private long height;
+
+        @CommandLine.Mixin
+        private JarOptions jarOptions;
+
         @CommandLine.ParentCommand
         private Tallystick program;
 
@@ -83,25 +94,76 @@ final class GovernanceCommands {
         private List<String> changes;
 
         @Override
-        public Reply run(RunningNode node) throws Exception {
-            LedgerGovernance governance = node.ledger().governance();
-            List<Call<?>> calls = new ArrayList<>();
-            for (List<String> words : ContractCommands.splitAtPlus(changes)) {
-                calls.addAll(calls(node, words));
+        public List<ContractCode> packageJars(Tallystick caller) throws IOException {
+            List<Path> jars = ContractCommands.splitAtPlus(changes).stream()
+                    .filter(ProposeCalls::isRelease)
+                    .map(words -> caller.file(words.get(1)))
+                    .toList();
+            if (height < 0 || (height > 0 && jars.isEmpty())) {
+                throw Exit.USAGE.because("--height is the number of a block, and goes with release JAR");
             }
+            return jarOptions.packageAll(jars);
+        }
+
+        private static boolean isRelease(List<String> words) {
+            return words.size() == 2 && words.get(0).equals("release");
+        }
+
+        @Override
+        public Reply run(RunningNode node) throws Exception {
+            List<Call<?>> others = new ArrayList<>();
+            for (List<String> words : ContractCommands.splitAtPlus(changes)) {
+                if (!isRelease(words)) {
+                    others.addAll(calls(node, words));
+                }
+            }
+            ReleasePlan plan = ReleasePlan.of(node, program.packagedCode());
+            Reply reply;
+            if (others.isEmpty() && plan.changed().isEmpty()) {
+                reply = Reply.ok("Nothing was proposed.");
+            } else {
+                reply = dryRun ? show(node, others, plan) : propose(node, others, plan);
+            }
+            return new Reply(reply.exit(), plan.unchangedInWords() + reply.text(), reply.json())
+                    .with("releases", ReleasePlan.json(plan.reviews()))
+                    .with("unchanged", plan.unchangedAsJson());
+        }
+
+        /** Nothing is uploaded, so the releases are reviewed apart from the other calls. */
+        private Reply show(RunningNode node, List<Call<?>> others, ReleasePlan plan) {
+            if (others.isEmpty()) {
+                return Reply.ok(plan.changedInWords());
+            }
+            Preview preview = previewOrThrow(node, others);
+            return Reply.ok(preview + "\n" + plan.changedInWords()).with("preview", preview);
+        }
+
+        /** The releases come last, so that an earlier call can cancel a version that is under way. */
+        private Reply propose(RunningNode node, List<Call<?>> others, ReleasePlan plan) {
+            List<Call<?>> calls = new ArrayList<>(others);
+            if (!plan.changed().isEmpty()) {
+                if (!others.isEmpty()) {
+                    previewOrThrow(node, others); // before anything is uploaded
+                }
+                calls.addAll(plan.upload(node.ledger().governance(), signing.at(node), height));
+            }
+            Preview preview = previewOrThrow(node, calls);
+            CallResult<Hash> result = signing.at(node)
+                    .call(new GovernanceContract.Propose(preview.proposal()))
+                    .join();
+            return replyAfterVote(node, result.resultOrThrow(), preview, result);
+        }
+
+        private Preview previewOrThrow(RunningNode node, List<Call<?>> calls) {
+            LedgerGovernance governance = node.ledger().governance();
             Proposal proposal =
                     governance.proposal(calls.toArray(Call<?>[]::new)).because(reason);
             Preview preview = governance.preview(proposal, Locale.ENGLISH).join();
             if (preview.obstacle().isPresent()) {
                 throw Exit.REJECTED.because(
                         "it would revert: " + preview.obstacle().get());
-            } else if (dryRun) {
-                return Reply.ok(preview.toString()).with("preview", preview);
             }
-            CallResult<Hash> result = signing.at(node)
-                    .call(new GovernanceContract.Propose(proposal))
-                    .join();
-            return replyAfterVote(node, result.resultOrThrow(), preview, result);
+            return preview;
         }
 
         /** The calls of one change. */
@@ -115,10 +177,6 @@ final class GovernanceCommands {
             }
             String changeAndArgumentCount = words.get(0) + " " + (words.size() - 1);
             return switch (changeAndArgumentCount) {
-                case "release 1" ->
-                    List.of(ledger.governance()
-                            .upload(signing.at(node), LedgerGovernance.codeOf(highestVersion(node, words.get(1))))
-                            .get());
                 case "admit 1" -> admission(ledger, card(words));
                 case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(words), ledger)));
                 case "replace 2" ->
@@ -141,14 +199,6 @@ final class GovernanceCommands {
                     List.of(new Change.SetParameters(ledger.config().parameters()));
                 default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
             };
-        }
-
-        private static Contract<?> highestVersion(RunningNode node, String name) {
-            return node.contracts().stream()
-                    .filter(contract -> contract.id().name().equals(name))
-                    .max(Comparator.comparingInt(Contract::version))
-                    .orElseThrow(() -> Exit.CONTRACTS.because(
-                            "no jar had " + name + " when this node started; add it, and restart"));
         }
 
         /** A newcomer writes its own card, and the governors' admission would take any key from its organisation. */
@@ -235,6 +285,9 @@ final class GovernanceCommands {
                         .findFirst()
                         .map(open -> progress(open, status))
                         .orElse("It is no longer open.");
+        if (executed && !preview.releases().isEmpty()) {
+            state += " It comes into force when a quorum of validators has\nannounced it; tallystick status shows that.";
+        }
         return Reply.ok(preview + "\n" + state)
                 .with("id", id)
                 .with("executed", executed)
@@ -275,8 +328,25 @@ final class GovernanceCommands {
         @Option(names = "--oppose", description = "Object. A proposal runs only if more approve than object.")
         private boolean oppose;
 
+        @Option(
+                names = "--jar",
+                paramLabel = "JAR",
+                description = "Compare released code with your build; approve only the same. Repeatable.")
+        private List<String> jars = new ArrayList<>(); // not paths, since the node need not see them
+
+        @CommandLine.Mixin
+        private JarOptions jarOptions;
+
+        @CommandLine.ParentCommand
+        private Tallystick program;
+
         @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the proposal.")
         private String id;
+
+        @Override
+        public List<ContractCode> packageJars(Tallystick caller) throws IOException {
+            return jarOptions.packageAll(jars.stream().map(caller::file).toList());
+        }
 
         @Override
         public Reply run(RunningNode node) {
@@ -289,14 +359,20 @@ final class GovernanceCommands {
             return id == null ? list(node, alive, status) : cast(node, alive);
         }
 
-        private static Reply list(RunningNode node, List<OpenProposal> alive, GovernanceStatus status) {
+        private Reply list(RunningNode node, List<OpenProposal> alive, GovernanceStatus status) {
             StringJoiner text = new StringJoiner("\n\n").setEmptyValue("There is no open proposal.");
             List<Object> proposals = new ArrayList<>();
             for (OpenProposal open : alive) {
                 Preview preview = preview(node, open);
                 String reason = SafeText.quote(open.proposal().reason());
-                text.add(preview + "\nReason: " + reason + "\n" + progress(open, status));
-                proposals.add(json(open, preview));
+                StringBuilder entry = new StringBuilder(preview + "\nReason: " + reason + "\n");
+                Map<String, Object> json = json(open, preview);
+                comparison(node, preview).ifPresent(comparison -> {
+                    entry.append(comparison.inWords()).append('\n');
+                    json.put("differencesFromJar", comparison.differences());
+                });
+                text.add(entry + consentNote(preview) + progress(open, status));
+                proposals.add(json);
             }
             return Reply.ok(text.toString()).with("proposals", proposals);
         }
@@ -309,18 +385,45 @@ final class GovernanceCommands {
             json.put("objections", open.objections());
             open.runsFrom().ifPresent(time -> json.put("runsFrom", time.toString()));
             json.put("preview", preview);
+            json.put("releases", ReleasePlan.json(preview.releases()));
             return json;
+        }
+
+        private static String consentNote(Preview preview) {
+            return preview.releases().stream().noneMatch(review -> review.release().code().isPresent())
+                    ? ""
+                    : "Your approval lets your node run this code. A node without consent stops at the\n"
+                            + "code's first block, until its operator types tallystick accept with the hash.\n";
+        }
+
+        private Optional<JarComparison> comparison(RunningNode node, Preview preview) {
+            return jars.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(JarComparison.of(node.ledger().governance(), preview, program.packagedCode()));
+        }
+
+        private void requireFitToApprove(RunningNode node, Preview preview) {
+            ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
+            List<String> differences =
+                    comparison(node, preview).map(JarComparison::differences).orElse(List.of());
+            if (!differences.isEmpty()) {
+                throw Exit.CONTRACTS.because("no vote was sent, as your jar does not have the same code:", differences);
+            }
         }
 
         private Reply cast(RunningNode node, List<OpenProposal> alive) {
             for (OpenProposal open : alive) {
                 if (open.id().toHex().equals(id)) {
                     Preview preview = preview(node, open); // before the vote, which may carry the proposal out
+                    if (!retract && !oppose) {
+                        requireFitToApprove(node, preview);
+                    }
                     CallResult<Void> result = signing.at(node).call(vote(open)).join();
                     return replyAfterVote(node, open.id(), preview, result);
                 }
             }
-            throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
+            throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them."
+                    + " If a release has passed without you, see tallystick status");
         }
 
         private static Preview preview(RunningNode node, OpenProposal open) {

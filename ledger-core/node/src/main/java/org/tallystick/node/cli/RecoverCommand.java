@@ -141,29 +141,6 @@ final class RecoverCommand implements Remote {
         }
     }
 
-    @Command(name = "accept", description = "Let this node follow a recovery whose id the present governors confirm.")
-    static final class Accept implements Remote {
-        @Parameters(paramLabel = "ID", description = "Of the recovery.")
-        private String id;
-
-        @Override
-        public Reply run(RunningNode node) {
-            if (!id.matches("[0-9a-f]{64}")) {
-                throw Exit.USAGE.because("the id of a recovery has 64 hexadecimal digits");
-            }
-            Hash accepted = Hash.fromHex(id);
-            node.ledger().governance().acceptRecovery(accepted);
-            if (node.ledger().health() instanceof Health.Stalled stalled
-                    && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
-                return Reply.ok("Accepted. But a peer offers another one, which this node does not follow: "
-                                + pending.recovery().describe() + ".")
-                        .with("id", accepted);
-            }
-            return Reply.ok("Accepted. The node follows as soon as a peer offers this recovery.")
-                    .with("id", accepted);
-        }
-    }
-
     @Override
     public Reply run(RunningNode node) throws Exception {
         Ledger ledger = node.ledger();

@@ -48,9 +48,8 @@ final class RunCommand implements Local {
         CompletableFuture<Reply> end = new CompletableFuture<>();
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
         NodeSettings settings = program.settingsAsOwner();
-        List<Contract<?>> contracts = ContractJars.load(settings);
         AtomicReference<String> lastLogged = new AtomicReference<>();
-        LedgerBuilder builder = settings.builder(contracts).onHealthChange(health -> {
+        LedgerBuilder builder = settings.builder(List.of()).onHealthChange(health -> {
             String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news
             if (!kind.equals(lastLogged.getAndSet(kind))) {
                 log.info("{}", health.describe());
@@ -67,7 +66,7 @@ final class RunCommand implements Local {
         try (Ledger ledger = builder.open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
-            RunningNode node = new RunningNode(ledger, settings, contracts);
+            RunningNode node = new RunningNode(ledger, settings);
             timer.scheduleWithFixedDelay(
                     () -> announceReadiness(node, log), FIRST_CHECK_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
             program.say(startedReply(ledger));

@@ -1,5 +1,7 @@
 package org.tallystick.node.cli;
 
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Versions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,7 @@ import org.tallystick.schema.SchemaDecoder;
 import picocli.CommandLine.Option;
 
 /** The node as commands in its process see it. A look-up by name throws a failure that lists the possible names. */
-record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contracts) {
+record RunningNode(Ledger ledger, NodeSettings settings) {
     /** The options that say who signs. */
     static final class Signing {
         @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
@@ -58,6 +60,13 @@ record RunningNode(Ledger ledger, NodeSettings settings, List<Contract<?>> contr
                 .status()
                 .join()
                 .orElseThrow(() -> Exit.USAGE.because("this ledger has no governors"));
+    }
+
+    /** The versions in force and to come. A ledger without governors keeps those of its genesis. */
+    Versions versions() {
+        return ledger.genesis().lists(RegistryContract.ID)
+                ? ledger.query(new RegistryContract.AllVersions()).join()
+                : Versions.of(ledger.genesis());
     }
 
     /** Whether a proposal is of the present epoch, and its time is not over. */

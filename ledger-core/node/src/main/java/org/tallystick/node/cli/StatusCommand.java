@@ -1,5 +1,7 @@
 package org.tallystick.node.cli;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -91,15 +93,16 @@ final class StatusCommand implements Remote {
         ledger.state()
                 .schemas()
                 .forEach((name, decoder) -> versions.put(name, decoder.schema().version()));
-        String text = String.join(
-                "\n",
+        VersionReport report = VersionReport.of(node, health);
+        List<String> lines = new ArrayList<>(List.of(
                 health.describe(),
                 "Ledger:     " + ledger.chainId(),
                 "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch(),
                 "Validators: " + line(validators),
-                "Contracts:  " + line(versions));
+                "Contracts:  " + line(versions)));
+        lines.addAll(report.lines());
         boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
-        return Reply.of(verdict(health, databaseAdvanced), text)
+        return Reply.of(verdict(health, databaseAdvanced), String.join("\n", lines))
                 .with("state", health.code())
                 .with("detail", health.describe())
                 .with("id", ledger.chainId())
@@ -108,7 +111,10 @@ final class StatusCommand implements Remote {
                 .with("epoch", Long.toString(now.epoch()))
                 .with("peers", now.peers())
                 .with("validators", validators)
-                .with("contracts", versions);
+                .with("contracts", versions)
+.with("inForce", report.inForceAsJson())
+.with("coming", report.comingAsJson())
+.with("needsConsent", report.withheld());
     }
 
     private static String line(Map<String, Object> all) {

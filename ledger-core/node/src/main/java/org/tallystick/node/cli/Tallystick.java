@@ -2,6 +2,7 @@ package org.tallystick.node.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
+import org.tallystick.model.ContractCode;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -57,9 +58,11 @@ import picocli.CommandLine.ScopeType;
             CheckProofCommand.class,
             GovernanceCommands.ProposeCalls.class,
             GovernanceCommands.CastVote.class,
+            CodeCommands.CheckJar.class,
+            CodeCommands.ExportJar.class,
+            CodeCommands.Accept.class,
             RecoverCommand.class,
             RecoverCommand.Cosign.class,
-            RecoverCommand.Accept.class,
             StoreCommands.BackUp.class,
             StoreCommands.Restore.class,
             StoreCommands.WriteCheckpoint.class,
@@ -110,6 +113,11 @@ public final class Tallystick {
         /** The command line to send; runs where it was typed. */
         default List<String> wordsForNode(List<String> typed, CallerFiles files) throws IOException {
             return typed;
+        }
+
+        /** Packages the jars that the command names, where it was typed. {@link Tallystick#packagedCode} has the result. */
+        default List<ContractCode> packageJars(Tallystick program) throws IOException {
+            return List.of();
         }
 
         /** How long to wait for a node that is still starting. */
@@ -244,16 +252,19 @@ public final class Tallystick {
         }
         boolean isInNode = node.isPresent();
         if (command instanceof Remote remote) {
-            return isInNode
-                    ? say(remote.run(node.get()))
-                    : ControlSocket.send(
-                            settings(), remote.patience(), files, remote.wordsForNode(List.of(words), files), out, err);
+            return isInNode ? say(remote.run(node.get())) : send(remote, words);
         } else if (command instanceof Local local && !isInNode) {
             return say(local.run(this));
         } else if (command instanceof CheckProofCommand check && !isInNode) {
             return check.run(this);
         }
         return parser.getExecutionStrategy().execute(parsed); // nothing can run here; picocli reports that
+    }
+
+    private int send(Remote command, String[] words) throws IOException, InterruptedException {
+        CallerFiles withCode = files.with(command.packageJars(this));
+        List<String> forNode = command.wordsForNode(List.of(words), files);
+        return ControlSocket.send(settings(), command.patience(), withCode, forNode, out, err);
     }
 
     private static boolean asksForHelp(CommandLine.ParseResult parsed) {
@@ -274,6 +285,11 @@ public final class Tallystick {
     /** The file that a word of the command line names. Options and parameters of the type {@link Path} need no call. */
     Path file(String word) {
         return files.resolve(word);
+    }
+
+    /** In the node's process: the contracts in the jars that the command line names. */
+    List<ContractCode> packagedCode() {
+        return files.code();
     }
 
     /** Prints a reply, and returns its exit code. */

@@ -72,7 +72,7 @@ class AdmitCommandTest {
                         .governance(new Governance(List.of(new Governor("delft", governorOfDelft, FRESH)), 1, 1))
                         .build());
         Ledger ledger = settings.builder(List.of()).open();
-        node = new RunningNode(ledger, settings, List.of());
+        node = new RunningNode(ledger, settings);
         Proposal admission = ledger.governance()
                 .proposal(
                         new MembersContract.AdmitOrganisation("gouda"),

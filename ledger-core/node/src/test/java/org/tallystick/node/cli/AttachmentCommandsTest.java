@@ -78,7 +78,7 @@ class AttachmentCommandsTest {
                     List.of(ledger.nodeId().key())));
             NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
             settings.createKeys();
-            node = new RunningNode(ledger, settings, List.of());
+            node = new RunningNode(ledger, settings);
             Files.writeString(directory.resolve("scan.pdf"), "%PDF");
             String claim = "call costs Claim bill.child=Saartje bill.scan=scan.pdf ";
 

@@ -78,7 +78,7 @@ class AuthorityCommandsIT {
                         .governance(new Governance(List.of(governor), 1, 1))
                         .build());
         ledger = settings.builder(List.of()).open();
-        node = new RunningNode(ledger, settings, List.of());
+        node = new RunningNode(ledger, settings);
         chair = ledger.account(account);
         awaitEpoch(0);
     }

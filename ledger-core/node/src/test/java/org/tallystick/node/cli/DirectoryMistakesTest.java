@@ -28,13 +28,6 @@ class DirectoryMistakesTest extends Terminal {
     }
 
     @Test
-    void noLedgerIsFoundedWithoutTheContractsOfAnAbsentDirectory() {
-        environment.put("TALLYSTICK_CONTRACTS", "unmounted");
-
-        assertThat(type("a", "found towns a/card.json").err()).contains("change the setting contracts");
-    }
-
-    @Test
     void anEmptyMountPointIsNotMadeIntoAStoreByACheckButTakesABackup() throws Exception {
         Path home = directory.resolve("a");
         NodeSettings settings = new NodeSettings(

@@ -23,7 +23,7 @@ class FourOrganisationsIT extends Terminal {
     }
 
     @Test
-    void theyFoundALedgerUpgradeAContractReplaceANodeRestoreABackupAndRecover() throws Exception {
+    void theyFoundALedgerReplaceANodeRestoreABackupAndRecover() throws Exception {
         String[] founders = {"a", "b", "c", "d"};
         String join = found(true, founders);
         for (String node : founders) {
@@ -32,27 +32,14 @@ class FourOrganisationsIT extends Terminal {
         add("d", 10);
         ok("d", "backup monday");
 
-        install(2, "", founders);
-        for (String node : List.of("a", "b", "c")) {
-            stop(node);
-            start(node);
-            until(node, "status", "Calls become final");
-        }
-        decide("release counter");
-        until("a", "status", "counter 2");
-        add("a", 30);
-        until("d", "status", "Version 2 of counter is needed");
-
         stop("d");
         ok("e", "init e --listen " + freeAddress());
-        install(1, "", "e");
-        install(2, "", "e");
         assertThat(ok("e", join)).contains("NOT in it");
         decide("admit e/card.json");
         start("e");
         decide("replace d e/card.json");
         until("a", "status", "e online");
-        add("e", 50);
+        add("e", 20);
         decide("replace-governor d e/card.json");
         until("a", "status", "epoch 2");
         decide("delay 1s"); // from now on the nodes carry decisions out by themselves
@@ -63,12 +50,12 @@ class FourOrganisationsIT extends Terminal {
         ok("e", "restore monday");
         assertThat(ok("e", "verify")).contains("Damaged: 0");
         start("e");
-        until("e", "query counter Total", "50");
+        until("e", "query counter Total", "20");
         decide("epoch");
         until("e", "status", "epoch 4");
         stop("c");
-        add("b", 70); // which needs the vote of the restored node
-        until("a", "query counter Total", "70");
+        add("b", 30); // which needs the vote of the restored node
+        until("a", "query counter Total", "30");
 
         stop("e");
         until("a", "status", "Too few validators");
@@ -88,7 +75,7 @@ class FourOrganisationsIT extends Terminal {
         until("a", "status", "A peer offers the recovery " + recovery);
         ok("a", "accept " + recovery);
         until("a", "status", "Calls become final");
-        add("a", 90);
+        add("a", 40);
         assertThat(ok("a", "checkpoint trusted")).contains("and epoch 5");
         assertThat(ok("a", "repair")).contains("Damaged: 0");
     }

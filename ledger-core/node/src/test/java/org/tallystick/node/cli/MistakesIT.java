@@ -53,8 +53,6 @@ class MistakesIT extends Terminal {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             fails("run", Exit.IN_USE, "cannot listen", "LISTEN", "127.0.0.1:" + taken.getLocalPort());
         }
-        install(2, "Step2", "a");
-        fails("run", Exit.CONTRACTS, "lacks the class Step2");
         assertThat(ok("a", "verify")).contains("Damaged: 0");
 
         Files.move(directory.resolve("a/store"), directory.resolve("old"));

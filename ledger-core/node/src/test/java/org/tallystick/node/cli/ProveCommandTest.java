@@ -40,7 +40,7 @@ class ProveCommandTest {
                 .found();
         Ledger ledger = cluster.start(0);
         NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
-        node = new RunningNode(ledger, settings, List.of());
+        node = new RunningNode(ledger, settings);
         transaction = ledger.account(cluster.accountKey("author"))
                 .call(new Notebook.WritePage(7, "seventh"))
                 .join()

@@ -46,7 +46,7 @@ class SeveralCallsTest {
         List<Contract<?>> contracts = List.of(new Notebook());
         Ledger ledger = settings.builder(contracts).open();
         ledger.ready().join();
-        node = new RunningNode(ledger, settings, contracts);
+        node = new RunningNode(ledger, settings);
         account = settings.client(ledger).id();
     }
 

@@ -63,7 +63,7 @@ class StatusCommandTest {
                         "true",
                         Setting.LISTEN,
                         "127.0.0.1:0"));
-        node = new RunningNode(settings.builder(List.of()).service(DATABASE).open(), settings, List.of());
+        node = new RunningNode(settings.builder(List.of()).service(DATABASE).open(), settings);
         node.ledger().ready().join();
     }
 

@@ -62,8 +62,8 @@ class SurroundingsIT extends Terminal {
     @Test
     void aNodeAndItsCommandsHoldUpUnderAServiceManager() throws Exception {
         ok("a", "init a --listen " + freeAddress());
-        install("Notes", NOTES, "", "a");
-        ok("a", "join genesis.json " + member("id", "a", "found towns a/card.json"));
+        Jars.build(directory.resolve("notes.jar"), NOTES);
+        ok("a", "join genesis.json " + member("id", "a", "found towns a/card.json --jar notes.jar"));
         Process node = start(
                 "a", shell("JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError exec tallystick run <&- >/dev/full 2>&-"));
         ok("a", "status --wait --timeout 200");

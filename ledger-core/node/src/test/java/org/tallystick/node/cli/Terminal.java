@@ -57,6 +57,7 @@ abstract class Terminal {
 
     void until(String node, String command, String text) {
         await().atMost(Duration.ofSeconds(90))
+                .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(300))
                 .untilAsserted(() -> assertThat(type(node, command).out()).contains(text));
     }
@@ -97,8 +98,8 @@ abstract class Terminal {
         return nodes.get(node);
     }
 
-    void start(String node) throws IOException {
-        start(node, java(System.getProperty("java.class.path"), Tallystick.class, "run", "-d", node));
+    Process start(String node) throws IOException {
+        return start(node, java(System.getProperty("java.class.path"), Tallystick.class, "run", "-d", node));
     }
 
     void stop(String node) throws InterruptedException {
@@ -113,59 +114,6 @@ abstract class Terminal {
         }
     }
 
-    /** Compiles a counter that adds its version, and puts its jar into the contracts of nodes. */
-    void install(int version, String without, String... into) throws IOException {
-        String code = """
-            import org.tallystick.contract.*;
-            public class Counter# extends RecordContract {
-                public record Add(long times) implements Call<Long> {}
-                public record Total() implements Query<Long> {}
-                private final StateValue<Long> total = value("total", Long.class);
-                public Counter#() {
-                    super("counter", #);
-                    call(Add.class, (add, state) -> {
-                        total.set(state, total.get(state).orElse(0L) + Step#.of(add.times()));
-                        return total.get(state).get();
-                    });
-                    query(Total.class, (ask, state) -> total.get(state).orElse(0L));
-                }
-            }
-            class Step# { static long of(long times) { return # * times; } }
-            """.replace("#", "" + version);
-        install("Counter" + version, code, without, into);
-    }
-
-    /** Compiles a class, and puts its jar, without one class if that is named, into the contracts of nodes. */
-    void install(String name, String code, String without, String... into) throws IOException {
-        Path classes = Files.createTempDirectory(directory, "classes");
-        Path source = Files.writeString(classes.resolve(name + ".java"), code);
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "-proc:none",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                source.toString()))
-                .isZero();
-        Files.deleteIfExists(classes.resolve(without + ".class"));
-        for (String node : into) {
-            java.util.spi.ToolProvider.findFirst("jar")
-                    .orElseThrow()
-                    .run(
-                            System.out,
-                            System.err,
-                            "cf",
-                            directory
-                                    .resolve(node + "/contracts/" + name + ".jar")
-                                    .toString(),
-                            "-C",
-                            classes.toString(),
-                            ".");
-        }
-    }
-
     /** Founds a ledger; gives the rest of the command with which a node joins it. */
     String found(boolean withCounter, String... names) throws Exception {
         StringJoiner peers = new StringJoiner(",");
@@ -175,10 +123,11 @@ abstract class Terminal {
             ok(name, "init " + name + " --listen " + address);
         }
         if (withCounter) {
-            install(1, "", names);
+            Jars.build(directory.resolve("counter.jar"), Jars.counter(1));
         }
+        String cards = String.join("/card.json ", names) + "/card.json";
         String join = "join genesis.json "
-                + member("id", names[0], "found towns " + String.join("/card.json ", names) + "/card.json")
+                + member("id", names[0], "found towns " + cards + (withCounter ? " --jar counter.jar" : ""))
                 + " --peers " + peers;
         Stream.of(names).forEach(name -> assertThat(ok(name, join)).contains("Your card is in it"));
         return join;

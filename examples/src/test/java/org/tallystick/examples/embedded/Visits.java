@@ -1,4 +1,4 @@
-package org.tallystick.examples.upgrade;
+package org.tallystick.examples.embedded;
 
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;

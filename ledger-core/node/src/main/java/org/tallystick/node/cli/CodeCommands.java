@@ -1,0 +1,153 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.tallystick.api.Health;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Hash;
+import org.tallystick.node.cli.Tallystick.Local;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The commands with which people check, review and accept the code of contracts. */
+final class CodeCommands {
+    private static final String HASH = "[0-9a-f]{64}";
+
+    private CodeCommands() {}
+
+    /** Name, number and hash of a version, for people. */
+    static String line(ContractCode code) {
+        return code.id().name() + " " + code.version() + ", code " + code.hash();
+    }
+
+    /** The same for programs. */
+    static Map<String, Object> json(ContractCode code) {
+        return object("name", code.id().name(), "version", code.version(), "code", code.hash());
+    }
+
+    @Command(name = "check-jar", description = "Check the contracts in a jar, and show their hashes.")
+    static final class CheckJar implements Local {
+        @CommandLine.Mixin
+        private JarOptions jarOptions;
+
+        @Parameters(arity = "1..*", paramLabel = "JAR", description = "Needs no node.")
+        private List<Path> jars;
+
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            List<ContractCode> packaged = jarOptions.packageAll(jars);
+            return Reply.ok(packaged.stream().map(CodeCommands::line).collect(Collectors.joining("\n")))
+                    .with("contracts", packaged.stream().map(CodeCommands::json).toList());
+        }
+    }
+
+    @Command(name = "export-jar", description = "Write a contract's classes from the ledger into a new jar.")
+    static final class ExportJar implements Remote {
+        /** The same code gives the same jar. */
+        private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+        @Parameters(
+                index = "0",
+                paramLabel = "CODE",
+                description = "A hash, or a contract's name for its version in force.")
+        private String hashOrName;
+
+        @Parameters(index = "1", paramLabel = "FILE", description = "The jar.")
+        private Path file;
+
+        @Override
+        public Reply run(RunningNode node) throws IOException {
+            Hash hash = hashOrName.matches(HASH) ? Hash.fromHex(hashOrName) : codeInForce(node);
+            ContractCode code = node.ledger()
+                    .governance()
+                    .code(hash)
+                    .join()
+                    .orElseThrow(() -> Exit.USAGE.because("the ledger has no code " + hash
+                            + "; tallystick vote and tallystick status show hashes"));
+            OwnerOnlyFile.create(file, jarOf(code), JdkProvider.random());
+            String text = file + " has the classes of " + line(code) + ".";
+            if (code.settings().size() > 0) {
+                text += "\nThe hash also covers these encoded settings: " + code.settings().toHex();
+            }
+            return new Reply(Exit.OK, text, json(code))
+                    .with("file", file)
+                    .with("settings", code.settings().toHex());
+        }
+
+        private Hash codeInForce(RunningNode node) {
+            List<Versions.InForce> withCode = node.versions().inForce().stream()
+                    .filter(version -> version.code().isPresent())
+                    .toList();
+            return withCode.stream()
+                    .filter(version -> version.name().equals(hashOrName))
+                    .findFirst()
+                    .flatMap(Versions.InForce::code)
+                    .orElseThrow(() -> Exit.USAGE.because("give a hash of 64 hexadecimal digits, or one of the names "
+                            + withCode.stream().map(Versions.InForce::name).toList()));
+        }
+
+        private static byte[] jarOf(ContractCode code) throws IOException {
+            ByteArrayOutputStream jar = new ByteArrayOutputStream();
+            try (ZipOutputStream zip = new ZipOutputStream(jar)) {
+                for (Map.Entry<String, Bytes> type : code.classes().entrySet()) {
+                    ZipEntry entry = new ZipEntry(type.getKey().replace('.', '/') + ".class");
+                    entry.setTimeLocal(ENTRY_TIME);
+                    zip.putNextEntry(entry);
+                    zip.write(type.getValue().toArray());
+                }
+            }
+            return jar.toByteArray();
+        }
+    }
+
+    @Command(name = "accept", description = "Let this node run a contract's code, or follow a recovery.")
+    static final class Accept implements Remote {
+        @Parameters(paramLabel = "HASH", description = "Of the code, or the id of the recovery.")
+        private String id;
+
+        @Override
+        public Reply run(RunningNode node) {
+            if (!id.matches(HASH)) {
+                throw Exit.USAGE.because("the hash of code and the id of a recovery have 64 hexadecimal digits");
+            }
+            Hash accepted = Hash.fromHex(id);
+            LedgerGovernance governance = node.ledger().governance();
+            Optional<ContractCode> code = governance.code(accepted).join();
+            if (code.isPresent()) {
+                governance.acceptCode(accepted).join();
+                String text = "Accepted. This node may run " + line(code.get()) + ", also after a restart.";
+                return new Reply(Exit.OK, text, json(code.get())).with("id", accepted);
+            }
+            governance.acceptRecovery(accepted);
+            return Reply.ok(afterRecoveryWasAccepted(node)).with("id", accepted);
+        }
+
+        private static String afterRecoveryWasAccepted(RunningNode node) {
+            if (node.ledger().health() instanceof Health.Stalled stalled
+                    && stalled.report() instanceof Health.StallReport.RecoveryPending pending) {
+                return "Accepted. But a peer offers another one, which this node does not follow: "
+                        + pending.recovery().describe() + ".";
+            }
+            return "Accepted as a recovery: the node follows as soon as a peer offers it.\n"
+                    + "No code was accepted, as this node's ledger has none with this hash.";
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package org.tallystick.node.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.Preview;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.SafeText;
+
+/**
+ * How the code of a proposal compares with a voter's own build.
+ *
+ * @param differences empty only if the proposal releases code, and the voter's jar has all of it
+ */
+record JarComparison(List<String> differences) {
+    static JarComparison of(LedgerGovernance governance, Preview preview, List<ContractCode> own) {
+        List<Release> releases = preview.releases().stream()
+                .map(Preview.CodeReview::release)
+                .filter(release -> release.code().isPresent())
+                .toList();
+        if (releases.isEmpty()) {
+            return new JarComparison(List.of("the proposal releases no code"));
+        }
+        List<String> differences = new ArrayList<>();
+        for (Release release : releases) {
+            differences(governance, release, own).forEach(line -> differences.add(release.name() + ": " + line));
+        }
+        return new JarComparison(differences);
+    }
+
+    private static List<String> differences(LedgerGovernance governance, Release release, List<ContractCode> own) {
+        return own.stream()
+                .filter(code -> code.id().name().equals(release.name()))
+                .findFirst()
+                .map(code -> governance.compare(release.code().orElseThrow(), code).join())
+                .orElse(List.of("your jar has no such contract"));
+    }
+
+    boolean isSame() {
+        return differences.isEmpty();
+    }
+
+    /** The verdict, and a line for each difference. */
+    String inWords() {
+        StringBuilder text =
+                new StringBuilder(isSame() ? "Your jar has the same code." : "Your jar does NOT have the same code:");
+        differences.forEach(line -> text.append("\n  ").append(SafeText.line(line)));
+        return text.toString();
+    }
+}

@@ -1,0 +1,145 @@
+package org.tallystick.node.cli;
+
+import java.util.TreeMap;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.ContractJar;
+import org.tallystick.internal.code.InvalidCodeException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractId;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of commands that take jars, and the packaging of those jars.
+ *
+ * <p>Packaging runs the constructors of contracts. So it happens where the command was typed, never in the node's process.
+ */
+final class JarOptions {
+    private static final int MAX_JAR_BYTES = 256 << 20;
+
+    @Option(names = "--only", paramLabel = "CLASS", description = "Take only this contract of the jar. Repeatable.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--set",
+            paramLabel = "CLASS.FIELD=VALUE",
+            description = "A setting of a contract, such as Fee.percent=3. Repeatable.")
+    private List<String> assignments = new ArrayList<>();
+
+    /** Checks and packages the contracts of jars. A failure lists the problems of all of them. */
+    List<ContractCode> packageAll(List<Path> jars) throws IOException {
+        Map<String, Object> settings = settingsByClass();
+        Set<String> unusedNames = new TreeSet<>(only);
+        unusedNames.addAll(settings.keySet());
+        List<String> classes = new ArrayList<>();
+        List<ContractCode> packaged = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
+        for (Path file : jars) {
+            ContractJar jar = open(file);
+            classes.addAll(jar.contracts());
+            for (String mainClass : jar.contracts()) {
+                if (!isWanted(mainClass)) {
+                    continue;
+                }
+                unusedNames.removeIf(name -> ContractJar.isNamed(mainClass, name));
+                try {
+                    packaged.add(CodePackager.ofJar(jar, mainClass, settingsOf(mainClass, settings)));
+                } catch (InvalidCodeException e) {
+                    problems.add(mainClass + ":");
+                    e.problems().forEach(problem -> problems.add("- " + problem));
+                }
+            }
+        }
+        if (!unusedNames.isEmpty()) {
+            throw Exit.USAGE.because("--only or --set names " + String.join(", ", unusedNames)
+                    + ", which is not taken from a jar; the contracts there are " + classes);
+        } else if (!problems.isEmpty()) {
+            throw Exit.CONTRACTS.because("no node would run this code; nothing was done", problems);
+        }
+        requireDistinctNames(packaged);
+        return packaged;
+    }
+
+    private static ContractJar open(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw Exit.USAGE.because(file + " is a directory; name the jar that your build has made");
+        }
+        try (InputStream content = Files.newInputStream(file)) {
+            byte[] bytes = content.readNBytes(MAX_JAR_BYTES + 1);
+            if (bytes.length > MAX_JAR_BYTES) {
+                throw Exit.CONTRACTS.because(file + " has more than 256 MiB; give the contracts a jar of their own");
+            }
+            return ContractJar.read(Bytes.wrap(bytes));
+        } catch (InvalidCodeException e) {
+            throw Exit.CONTRACTS.because(file + " cannot be used: " + String.join("; ", e.problems()));
+        }
+    }
+
+    private boolean isWanted(String mainClass) {
+        return only.isEmpty() || only.stream().anyMatch(name -> ContractJar.isNamed(mainClass, name));
+    }
+
+    /** The values of {@code --set} as nested JSON objects, by the simple name of a class. */
+    private Map<String, Object> settingsByClass() {
+        Map<String, Object> byClass = new TreeMap<>();
+        for (String assignment : assignments) {
+            String[] pathAndValue = assignment.split("=", 2);
+            List<String> path = List.of(pathAndValue[0].split("\\.", -1));
+            if (pathAndValue.length < 2 || path.size() < 2 || !put(byClass, path, jsonOf(pathAndValue[1]))) {
+                throw Exit.USAGE.because("expected each setting once as --set CLASS.FIELD=VALUE, not " + assignment);
+            }
+        }
+        return byClass;
+    }
+
+    /** Returns false if the path, or one above it, has a value already. */
+    @SuppressWarnings("unchecked") // all maps in the tree have names as keys
+    private static boolean put(Map<String, Object> object, List<String> path, Object value) {
+        if (path.size() == 1) {
+            return object.putIfAbsent(path.get(0), value) == null;
+        }
+        return object.computeIfAbsent(path.get(0), name -> new TreeMap<>()) instanceof Map<?, ?> inner
+                && put((Map<String, Object>) inner, path.subList(1, path.size()), value);
+    }
+
+    /** A list is typed as JSON; anything else is read from its text by the field's type. */
+    private static Object jsonOf(String value) {
+        try {
+            return value.startsWith("[") ? JsonText.valueOf(JsonText.parse(value)) : value;
+        } catch (MalformedException noList) {
+            return value;
+        }
+    }
+
+    private static Optional<String> settingsOf(String mainClass, Map<String, Object> settings) {
+        return settings.entrySet().stream()
+                .filter(named -> ContractJar.isNamed(mainClass, named.getKey()))
+                .findFirst()
+                .map(named -> JsonText.compact(named.getValue()));
+    }
+
+    private static void requireDistinctNames(List<ContractCode> packaged) {
+        Map<ContractId, String> classes = new HashMap<>();
+        for (ContractCode code : packaged) {
+            String other = classes.put(code.id(), code.mainClass());
+            if (other != null) {
+                throw Exit.CONTRACTS.because(other + " and " + code.mainClass() + " are both the contract "
+                        + code.id().name() + "; remove one, or choose with --only");
+            }
+        }
+    }
+}

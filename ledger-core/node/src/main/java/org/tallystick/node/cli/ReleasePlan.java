@@ -1,0 +1,99 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.util.Locale;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.Preview;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
+
+/**
+ * What {@code propose release} would do with the contracts of its jars.
+ *
+ * @param changed the code to upload and release
+ * @param reviews of that code, in the same order
+ * @param unchanged the code that is in force or decided already, and is left out
+ */
+record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews, List<ContractCode> unchanged) {
+    /** Compares code with the ledger's, and sends nothing; throws if some of it could not be released. */
+    static ReleasePlan of(RunningNode node, List<ContractCode> packaged) {
+        List<ContractCode> changed = new ArrayList<>();
+        List<ContractCode> unchanged = new ArrayList<>();
+        packaged.forEach(code -> (isReleased(code.hash(), node.versions()) ? unchanged : changed).add(code));
+        List<Preview.CodeReview> reviews = changed.stream()
+                .map(code -> node.ledger().governance().review(code, Locale.ENGLISH).join())
+                .toList();
+        requireNoProblems(reviews, "nothing was uploaded");
+        return new ReleasePlan(changed, reviews, unchanged);
+    }
+
+    private static boolean isReleased(Hash code, Versions versions) {
+        return Stream.concat(
+                        versions.inForce().stream().map(Versions.InForce::code),
+                        versions.coming().stream().map(Release::code))
+                .anyMatch(Optional.of(code)::equals);
+    }
+
+    /** Throws if a review has found problems; the message begins with what was therefore not done. */
+    static void requireNoProblems(List<Preview.CodeReview> reviews, String consequence) {
+        List<String> problems = reviews.stream()
+                .flatMap(review -> review.problems().stream()
+                        .map(problem -> review.release().name() + ": " + problem))
+                .toList();
+        if (!problems.isEmpty()) {
+            throw Exit.CONTRACTS.because(consequence + ", as this code cannot come into force:", problems);
+        }
+    }
+
+    /** Reviews for programs. */
+    static List<Map<String, Object>> json(List<Preview.CodeReview> reviews) {
+        return reviews.stream()
+                .map(review -> object(
+                        "name", review.release().name(),
+                        "version", review.release().version(),
+                        "code", review.release().code().orElse(null),
+                        "difference", review.difference(),
+                        "problems", review.problems()))
+                .toList();
+    }
+
+    /** Puts the changed code on the ledger, and returns the calls that release it from a height. */
+    List<Release> upload(LedgerGovernance governance, AccountClient governor, long height) {
+        return changed.stream()
+                .map(code -> governance.upload(governor, code).join().from(height))
+                .toList();
+    }
+
+    /** Each version that would be released, with its difference; every line ends with a line break. */
+    String changedInWords() {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < changed.size(); i++) {
+            text.append("Would release ").append(CodeCommands.line(changed.get(i))).append(".\n");
+            reviews.get(i).difference().forEach(line -> text.append("  " + SafeText.line(line) + "\n"));
+        }
+        return text.toString();
+    }
+
+    /** Each version that is left out; every line ends with a line break. */
+    String unchangedInWords() {
+        return unchanged.stream()
+                .map(code -> "Unchanged, and left out: " + CodeCommands.line(code) + ".\n")
+                .collect(Collectors.joining());
+    }
+
+    /** The versions that are left out, for programs. */
+    List<Map<String, Object>> unchangedAsJson() {
+        return unchanged.stream().map(CodeCommands::json).toList();
+    }
+}

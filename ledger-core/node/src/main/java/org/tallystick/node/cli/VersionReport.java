@@ -1,0 +1,124 @@
+package org.tallystick.node.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+
+/**
+ * What {@code status} says about the code of contracts.
+ *
+ * @param inForce the versions whose code is on the ledger; built-in contracts have none
+ * @param coming the versions that the governors have decided on
+ * @param withheld the code that this node needs, and that its operator has not consented to
+ */
+record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<Hash> withheld) {
+    /**
+     * A release that is not in force yet.
+     *
+     * @param announced the names of the validators that will run it
+     * @param quorum how many must
+     */
+    record Coming(Release release, List<String> announced, int quorum) {}
+
+    static VersionReport of(RunningNode node, Health health) {
+        Versions versions = node.versions();
+        return new VersionReport(
+                versions.inForce().stream()
+                        .filter(version -> version.code().isPresent())
+                        .toList(),
+                versions.coming().stream()
+                        .map(release -> coming(node.ledger(), release))
+                        .toList(),
+                withheldIn(health));
+    }
+
+    private static Coming coming(Ledger ledger, Release release) {
+        ValidatorSet validators = ledger.config().validators();
+        List<PublicKey> carriers = ledger.query(new RegistryContract.ProgressOf(release.name()))
+                .join()
+                .carriers();
+        List<String> announced = validators.validators().stream()
+                .filter(validator -> carriers.contains(validator.key()))
+                .map(Validator::name)
+                .sorted()
+                .toList();
+        return new Coming(release, announced, validators.quorum());
+    }
+
+    /** Code with a problem is left out, as no consent would make it run. */
+    private static List<Hash> withheldIn(Health health) {
+        List<Health.MissingVersion> missing = new ArrayList<>(health.warningsOf(Health.MissingVersion.class));
+        if (health instanceof Health.Stalled stalled
+                && stalled.report() instanceof Health.StallReport.VersionNeeded needed) {
+            missing.add(needed.missing());
+        }
+        return missing.stream()
+                .filter(Health.MissingVersion::awaitsConsent)
+                .flatMap(version -> version.code().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The lines for people, in the layout of {@code status}. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        for (Versions.InForce version : inForce) {
+            lines.add("In force:   " + version.name() + " " + version.version() + " since block " + version.since()
+                    + withCode(version.code()));
+        }
+        for (Coming next : coming) {
+            Release release = next.release();
+            String from = release.height() == 0 ? "" : " from block " + release.height();
+            String names = next.announced().isEmpty() ? "no validator" : String.join(", ", next.announced());
+            lines.add("Coming:     " + release.name() + " " + release.version() + from + withCode(release.code()));
+            lines.add("            announced by " + names + "; it needs " + next.quorum());
+        }
+        if (!withheld.isEmpty()) {
+            lines.add("Without your consent this node stops at that version's first block, takes no");
+            lines.add("calls, and counts as down. To review the code, and to consent:");
+        }
+        for (Hash code : withheld) {
+            lines.add("tallystick export-jar " + code + " review.jar");
+            lines.add("tallystick accept " + code);
+        }
+        return lines;
+    }
+
+    private static String withCode(Optional<Hash> code) {
+        return code.map(hash -> ", code " + hash).orElse("");
+    }
+
+    List<Map<String, Object>> inForceAsJson() {
+        return inForce.stream()
+                .map(version -> object(
+                        "name", version.name(),
+                        "version", version.version(),
+                        "code", version.code().orElseThrow(),
+                        "since", Long.toString(version.since())))
+                .toList();
+    }
+
+    List<Map<String, Object>> comingAsJson() {
+        return coming.stream()
+                .map(next -> object(
+                        "name", next.release().name(),
+                        "version", next.release().version(),
+                        "code", next.release().code().orElse(null),
+                        "height", Long.toString(next.release().height()),
+                        "announced", next.announced(),
+                        "quorum", next.quorum()))
+                .toList();
+    }
+}

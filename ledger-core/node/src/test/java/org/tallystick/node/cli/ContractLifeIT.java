@@ -1,0 +1,236 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.cli.SteadyLoad.Answer;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
+
+/**
+ * The life of the guides' contract on four programs, none of which is ever restarted. Three of the four governors decide.
+ * The operators of a, b and c consent by their votes; d runs whatever the governors decide.
+ */
+class ContractLifeIT extends Terminal {
+    private static final List<String> FOUNDERS = List.of("a", "b", "c", "d");
+    private static final ContractId GUESTBOOK = new ContractId("guestbook");
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_EDIT_TO_IN_FORCE = Duration.ofSeconds(30);
+    private static final int CALLS_BEFORE_AND_AFTER = 100;
+
+    private final Map<String, URI> gateways = new HashMap<>();
+    private final List<Process> programs = new ArrayList<>();
+    private final List<String> commands = new ArrayList<>();
+    private GuideProject project;
+    private String join;
+
+    @Test
+    void aContractIsWrittenReleasedEditedAndReleasedAgain() throws Exception {
+        foundALedger();
+        project = new GuideProject(directory.resolve("guestbook"));
+        assertThat(project.build(directory.resolve("app.jar"))).as("tests").isGreaterThan(1);
+        FOUNDERS.forEach(node -> until(node, "status", "Calls become final"));
+        decide("release app.jar", "b", "c");
+        awaitInForce(1, FOUNDERS);
+        assertThat(member("value", "a", "call guestbook Write text=Hello")).isEqualTo("1");
+
+        editAndReleaseUnderLoad();
+        aFifthNodeStartsFromNothing();
+        anOperatorWithholdsConsentAndGivesItLater();
+        assertThat(programs).as("the programs of the beginning").allMatch(Process::isAlive);
+    }
+
+    private void foundALedger() throws Exception {
+        join = found(false, FOUNDERS.toArray(String[]::new));
+        for (String node : List.of("a", "b")) {
+            String address = freeAddress();
+            gateways.put(node, URI.create("http://" + address));
+            configure(node, "gateway.listen=" + address, "gateway.public=client", "gateway.work-millis=1000");
+        }
+        configure("d", "accept-decided-code=true");
+        for (String node : FOUNDERS) {
+            programs.add(start(node));
+        }
+    }
+
+    private void configure(String node, String... lines) throws IOException {
+        Files.write(directory.resolve(node).resolve(Tallystick.FILE), List.of(lines), StandardOpenOption.APPEND);
+    }
+
+    private void decide(String change, String... voters) throws Exception {
+        String id = member("id", "a", "propose " + change);
+        for (String voter : voters) {
+            until(voter, "vote", id);
+            ok(voter, "vote " + id);
+        }
+    }
+
+    private void awaitInForce(int version, List<String> nodes) {
+        nodes.forEach(node -> until(node, "status", "In force:   guestbook " + version + " "));
+    }
+
+    private void editAndReleaseUnderLoad() throws Exception {
+        PrivateKey key = new NodeSettings(
+                        "", Map.of(Setting.DIRECTORY, directory.resolve("a").toString()))
+                .account();
+        AccountId account = AccountCodec.idOf(key.publicKey());
+        try (SteadyLoad load = new SteadyLoad(Hash.fromHex(member("id", "a", "status")), key)) {
+            Bytes issue = new TokenContract().codec().encode(new TokenContract.Issue("EUR", account, Amount.of(1)));
+            Bytes write = writeOfVersion1();
+            for (URI gateway : gateways.values()) {
+                load.addClient(gateway, TokenContract.ID, issue);
+                load.addClient(gateway, GUESTBOOK, write);
+            }
+            int before = awaitMoreAnswers(load);
+
+            long edited = System.nanoTime();
+            editAndRelease();
+            Duration toInForce = Duration.ofNanos(System.nanoTime() - edited);
+            awaitMoreAnswers(load);
+            load.stop();
+
+            List<Answer> answers = load.answers();
+            Duration pause = longestPause(answers.subList(before - 1, answers.size()));
+            System.out.printf(
+                    Locale.ROOT,
+                    "From the edit to \"in force\" on four nodes: %d commands, %d ms. %d calls, longest pause %d ms.%n",
+                    commands.size(),
+                    toInForce.toMillis(),
+                    answers.size(),
+                    pause.toMillis());
+            assertThat(commands).hasSizeLessThanOrEqualTo(4);
+            assertThat(toInForce).isLessThanOrEqualTo(MAX_EDIT_TO_IN_FORCE);
+            assertThat(pause).isLessThanOrEqualTo(MAX_PAUSE);
+            theRuleChangedAtOneHeightAndNoCallWasLost(answers, account);
+        }
+    }
+
+    /** The clients keep the encoding of the first version. */
+    private Bytes writeOfVersion1() throws Exception {
+        Bytes json = LedgerGovernance.codeIn(directory.resolve("app.jar")).get(0).schema();
+        ContractSchema schema = ContractSchema.parse(json.toUtf8());
+        return new SchemaDecoder(schema)
+                .encode(new RecordValue(schema.calls().get(0).type(), List.of("Again")));
+    }
+
+    private static int awaitMoreAnswers(SteadyLoad load) throws Exception {
+        int wanted = load.answers().size() + CALLS_BEFORE_AND_AFTER;
+        await().atMost(Duration.ofSeconds(90)).until(() -> load.answers().size() >= wanted);
+        return wanted;
+    }
+
+    private void editAndRelease() throws Exception {
+        project.editAsTheGuideSays();
+        commands.add("build");
+        project.build(directory.resolve("app.jar"));
+        String proposed = command("a", "propose release app.jar");
+        System.out.println(proposed);
+        assertThat(proposed).contains("Corrected");
+        String id = firstGroup("tallystick vote (\\w+)", proposed);
+        for (String voter : List.of("b", "c")) {
+            until(voter, "vote", id); // a person would be slower than the network
+            command(voter, "vote " + id + " --jar app.jar");
+        }
+        awaitInForce(2, FOUNDERS);
+    }
+
+    /** Runs a command in a process of its own, as at a terminal. */
+    private String command(String node, String words) throws Exception {
+        commands.add(words);
+        String[] all = ("-d " + node + " " + words).split(" ");
+        Process process = java(System.getProperty("java.class.path"), Tallystick.class, all)
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as("%s: %s", words, output).isZero();
+        return output;
+    }
+
+    private static String firstGroup(String pattern, String text) {
+        Matcher match = Pattern.compile(pattern).matcher(text);
+        assertThat(match.find()).as("%s in %s", pattern, text).isTrue();
+        return match.group(1);
+    }
+
+    private static Duration longestPause(List<Answer> answers) {
+        return Duration.ofNanos(IntStream.range(1, answers.size())
+                .mapToLong(i -> answers.get(i).nanos() - answers.get(i - 1).nanos())
+                .max()
+                .orElseThrow());
+    }
+
+    /** Version 1 reverts a second entry of an account, and version 2 takes it as a correction. */
+    private void theRuleChangedAtOneHeightAndNoCallWasLost(List<Answer> answers, AccountId account) {
+        long since = Long.parseLong(
+                firstGroup("guestbook 2 since block (\\d+)", type("d", "status").out()));
+        assertThat(answers)
+                .filteredOn(answer -> answer.contract().equals(GUESTBOOK))
+                .anyMatch(answer -> answer.height() < since)
+                .anyMatch(answer -> answer.height() >= since)
+                .allMatch(answer -> answer.succeeded() == (answer.height() >= since));
+        long issued = answers.stream()
+                .filter(answer -> answer.contract().equals(TokenContract.ID))
+                .count();
+        String query = "query token BalanceOf asset=" + TokenContract.assetId(account, "EUR") + " account=" + account;
+        FOUNDERS.forEach(node -> until(node, query + " --json", "\"value\":\"" + issued + "\""));
+    }
+
+    private void aFifthNodeStartsFromNothing() throws Exception {
+        ok("e", "init e --listen " + freeAddress());
+        ok("e", join);
+        configure("e", "accept-decided-code=true");
+        decide("admit e/card.json", "b", "c");
+        programs.add(start("e"));
+        awaitInForce(2, List.of("e"));
+        until("e", "query guestbook Read after=0", "Again");
+    }
+
+    private void anOperatorWithholdsConsentAndGivesItLater() throws Exception {
+        project.replace("Guestbook", "super(\"guestbook\", 2)", "super(\"guestbook\", 3)");
+        project.build(directory.resolve("app.jar"));
+        decide("release app.jar", "b", "d");
+        awaitInForce(3, List.of("a", "b", "d", "e"));
+        ok("a", "call guestbook Write text=Meanwhile");
+
+        until("c", "status", "Without it this node executes no further block");
+        await().until(() -> type("c", "status").exit() == Exit.NOT_READY);
+        String told = type("c", "status").out();
+        System.out.println(told);
+        assertThat(ok("c", "query guestbook Read after=0")).contains("Again");
+        assertThat(type("c", "call guestbook Write text=No").exit()).isEqualTo(Exit.NOT_READY);
+
+        ok("c", firstGroup("tallystick (accept \\w{64})", told));
+        until("c", "query guestbook Read after=0", "Meanwhile");
+        until("c", "status", "Calls become final");
+        assertThat(member("value", "c", "call guestbook Write text=Back")).isEqualTo("2");
+        String block = member("block", "c", "status");
+        List.of("a", "b", "d", "e").forEach(node -> until(node, "status --json", block));
+    }
+}

@@ -1,0 +1,174 @@
+package org.tallystick.node.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.io.IOException;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+
+/** The commands around a release, through the socket of a node in this process. Two of three governors decide. */
+class ReleaseCommandsTest extends Terminal {
+    private static final String FEE = """
+        import org.tallystick.contract.*;
+        public class Fee extends RecordContract {
+            public record Settings(int percent) {}
+            public record Percent() implements Query<Integer> {}
+            public Fee(Settings settings) {
+                super("fee", 1, settings);
+                query(Percent.class, (ask, state) -> settings.percent());
+            }
+        }
+        """;
+
+    private void build(String jar, String... sources) throws IOException {
+        Jars.build(directory.resolve(jar), sources);
+    }
+
+    private String hashOf(String jarAndOptions) {
+        return ok("a", "check-jar " + jarAndOptions).replaceFirst("(?s).* code ", "");
+    }
+
+    private void fails(String command, Exit exit, String... texts) {
+        Typed typed = type("a", command);
+        assertThat(typed.err()).contains(texts).doesNotContain("Exception");
+        assertThat(typed.exit()).as(typed.err()).isEqualTo(exit);
+    }
+
+    @Test
+    void aJarIsCheckedWithoutANode() throws Exception {
+        build("app.jar", Jars.counter(1), FEE);
+        String clock = Jars.counter(1).replace("return 1 * times", "return System.nanoTime()");
+        build("bad.jar", clock);
+        Files.writeString(directory.resolve("text.jar"), "no jar");
+
+        assertThat(ok("a", "check-jar app.jar --set Fee.percent=1")).contains("counter 1, code ", "fee 1, code ");
+        assertThat(hashOf("app.jar --set Fee.percent=1")).isNotEqualTo(hashOf("app.jar --set Fee.percent=999"));
+        assertThat(ok("a", "check-jar app.jar --only Counter")).doesNotContain("fee");
+        fails("check-jar app.jar", Exit.CONTRACTS, "Fee", "percent");
+        fails("check-jar app.jar --set Fee.percent=many", Exit.CONTRACTS, "percent");
+        fails("check-jar app.jar --set Fee.percent=1 --set Fee.percent=2", Exit.USAGE, "each setting once");
+        fails("check-jar app.jar --set Fe.percent=1", Exit.USAGE, "names Fe,", "[Counter, Fee]");
+        fails("check-jar app.jar app.jar --only Counter", Exit.CONTRACTS, "both the contract counter");
+        fails("check-jar bad.jar", Exit.CONTRACTS, "Counter.java:15", "nanoTime");
+        fails("check-jar text.jar", Exit.CONTRACTS, "text.jar cannot be used");
+        fails("check-jar absent.jar", Exit.USAGE, "does not exist");
+    }
+
+    @Test
+    void codeIsProposedComparedAndAccepted() throws Exception {
+        NodeSettings settings = found();
+        try (Ledger ledger = settings.builder(List.of()).open();
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
+            new Thread(new FutureTask<>(() -> {
+                        ControlSocket.serve(control, new RunningNode(ledger, settings));
+                        return null;
+                    }))
+                    .start();
+            ledger.ready().join();
+            build("one.jar", Jars.counter(1), FEE);
+            build("two.jar", Jars.counter(2), FEE);
+
+            aDryRunSendsNothing(ledger);
+            aVoterApprovesOnlyItsOwnBuild();
+            whatIsUnchangedOrNotNewerIsNotUploaded(ledger);
+            anOperatorThatHasNotApprovedIsToldWhatToType();
+        }
+    }
+
+    private NodeSettings found() throws IOException {
+        NodeSettings settings = new NodeSettings(
+                "", Map.of(Setting.DIRECTORY, directory.resolve("a").toString(), Setting.LISTEN, "127.0.0.1:0"));
+        Validator validator = settings.createKeys().validator("node"); // no governor has this name
+        List<Governor> governors = Stream.of(
+                        governor("a", settings.account()), governor("b", key("b", settings)), governor("c", key("c", settings)))
+                .sorted(Comparator.comparing(Governor::account))
+                .toList();
+        GenesisFile.save(
+                settings.path(Setting.GENESIS),
+                NodeSettings.founding("towns", List.of())
+                        .validator(validator)
+                        .governance(new Governance(governors, 2, 2))
+                        .build());
+        return settings;
+    }
+
+    private PrivateKey key(String name, NodeSettings settings) {
+        Path file = directory.resolve(name + ".p12");
+        return KeyFile.openOrCreate(file, NodeSettings.ACCOUNT_KEY, settings.secret(Setting.PASSPHRASE_FILE));
+    }
+
+    private static Governor governor(String name, PrivateKey key) {
+        return new Governor(name, AccountCodec.idOf(key.publicKey()), key.publicKey());
+    }
+
+    private void aDryRunSendsNothing(Ledger ledger) {
+        long height = ledger.head().height();
+        assertThat(ok("a", "propose release one.jar --only Counter --dry-run + delay 1h"))
+                .contains("Would release counter 1, code " + hashOf("one.jar --only Counter"), "Add", "delay");
+        fails("propose release one.jar --only Counter + thresholds 9 9", Exit.REJECTED, "it would revert");
+        fails("propose epoch --height 7", Exit.USAGE, "goes with release JAR");
+        assertThat(ledger.head().height()).isEqualTo(height);
+    }
+
+    private void aVoterApprovesOnlyItsOwnBuild() throws Exception {
+        String id = member("id", "a", "propose release one.jar --set Fee.percent=3 --key b.p12");
+        assertThat(ok("a", "vote --jar one.jar --set Fee.percent=3"))
+                .contains(hashOf("one.jar --only Counter"), "Add", "Your jar has the same code.", "vote " + id);
+        fails("vote " + id + " --jar one.jar --set Fee.percent=4", Exit.CONTRACTS, "fee: the settings differ");
+        fails("vote " + id + " --jar two.jar --only Counter", Exit.CONTRACTS, "Step differs", "fee: your jar has no");
+        assertThat(ok("a", "vote " + id + " --jar one.jar --set Fee.percent=3")).contains("carried out");
+
+        until("a", "query fee Percent", "3");
+        until("a", "status", "In force:   counter 1");
+        assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("10");
+    }
+
+    private void whatIsUnchangedOrNotNewerIsNotUploaded(Ledger ledger) {
+        long height = ledger.head().height();
+        assertThat(ok("a", "propose release one.jar --set Fee.percent=3"))
+                .contains("Unchanged, and left out: counter 1", "Nothing was proposed.");
+        fails("propose release two.jar --set Fee.percent=4", Exit.CONTRACTS, "nothing was uploaded", "fee: ");
+        assertThat(ledger.head().height()).isEqualTo(height);
+    }
+
+    private void anOperatorThatHasNotApprovedIsToldWhatToType() throws Exception {
+        String hash = hashOf("two.jar --only Counter");
+        String proposed = ok("a", "propose release two.jar --set Fee.percent=3 --height 3 --key b.p12 --json");
+        assertThat(proposed).contains("\"releases\":[{\"name\":\"counter\",\"version\":2,\"code\":\"" + hash);
+        assertThat(proposed).contains("\"unchanged\":[{\"name\":\"fee\"");
+        ok("a", "vote --key c.p12 " + JsonText.parse(proposed).members().get("id").text());
+
+        until("a", "status", "tallystick accept " + hash);
+        Typed status = type("a", "status");
+        assertThat(status.out()).contains("Coming:     counter 2 from block 3", "announced by no validator; it needs 1");
+        assertThat(status.exit()).isEqualTo(Exit.ATTENTION);
+        assertThat(type("a", "status --json").out()).contains("\"needsConsent\":[\"" + hash);
+
+        ok("a", "export-jar " + hash + " review.jar");
+        assertThat(hashOf("review.jar")).isEqualTo(hash);
+        fails("export-jar counter review.jar", Exit.USAGE, "exists already");
+        fails("export-jar token token.jar", Exit.USAGE, "[counter, fee]");
+        assertThat(ok("a", "accept " + "0".repeat(64))).contains("No code was accepted");
+        assertThat(ok("a", "accept " + hash)).contains("may run counter 2");
+        until("a", "status", "In force:   counter 2");
+        assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("30");
+    }
+}

@@ -1,0 +1,210 @@
+package org.tallystick.spring;
+
+import java.time.Instant;
+import java.util.concurrent.CountDownLatch;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.tallystick.internal.code.DebugInformation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Ledger;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
+
+/**
+ * Brings the versions of contract beans onto the ledger.
+ *
+ * <ul>
+ *   <li>On a development ledger the start waits until they are in force, and fails if they cannot be.
+ *   <li>Elsewhere, with {@link #PROPERTY}, a thread proposes or approves them until the governors have decided.
+ * </ul>
+ */
+final class ContractReleases implements SmartLifecycle {
+    static final String PROPERTY = "tallystick.propose-releases";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContractReleases.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    /** Below the phases of listeners and of the web server, which use the contracts. */
+    private static final int PHASE = DEFAULT_PHASE - 8_192;
+
+    private final Ledger ledger;
+    private final NodeSettings settings;
+    private final List<Contract<?>> beans;
+    private final ObjectProvider<AccountClient> account;
+    private final boolean proposes;
+    private volatile Optional<Run> run = Optional.empty();
+
+    /** The thread that proposes, from a start to a stop. */
+    private record Run(CountDownLatch stopping, NodeRuntime threads) {}
+
+    ContractReleases(
+            Ledger ledger,
+            NodeSettings settings,
+            List<Contract<?>> beans,
+            ObjectProvider<AccountClient> account,
+            Environment environment) {
+        this.ledger = ledger;
+        this.settings = settings;
+        this.beans = beans;
+        this.account = account;
+        this.proposes = Binder.get(environment).bind(PROPERTY, Boolean.class).orElse(false);
+    }
+
+    @Override
+    public void start() {
+        if (isDevelopmentLedger()) {
+            releaseNow(codes());
+        } else if (proposes) {
+            if (ledger.genesis().governance().isEmpty()) {
+                throw new SettingException("remove " + PROPERTY + ": this ledger has no governors");
+            }
+            ReleaseProposer proposer = new ReleaseProposer(ledger, account.getObject(), codes());
+            Run started = new Run(new CountDownLatch(1), new SystemRuntime("tallystick", (thread, thrown) -> {}));
+            run = Optional.of(started);
+            started.threads().serial("releases").execute(() -> stepUntilDecided(proposer, started.stopping()));
+        }
+    }
+
+    /** The setting alone is not enough: it may have stayed behind in a host that has joined a real ledger. */
+    private boolean isDevelopmentLedger() {
+        return settings.flag(Setting.DEVELOPMENT)
+                && ledger.genesis().network().equals(NodeSettings.DEVELOPMENT_NETWORK)
+                && ledger.config()
+                        .governance()
+                        .filter(governance -> governance.governors().size() == 1)
+                        .isPresent();
+    }
+
+    private List<ContractCode> codes() {
+        return ContractBeans.unwrap(beans).stream()
+                .flatMap(contract -> contract.ref().code().stream())
+                .toList();
+    }
+
+    private void releaseNow(List<ContractCode> codes) {
+        codes.forEach(this::requireNewNumberIfEdited);
+        if (areInForce(codes)) {
+            return;
+        }
+        try {
+            ledger.ready().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+            new ReleaseProposer(ledger, account.getObject(), codes).step();
+            awaitInForce(codes);
+        } catch (CompletionException | IllegalArgumentException | IllegalStateException | LedgerException e) {
+            throw cannotGoOn("mend the contract, as its release has failed: " + reasonOf(e));
+        }
+    }
+
+    /** Else the application would run with a ledger that executes the class as it was before the edit. */
+    private void requireNewNumberIfEdited(ContractCode code) {
+        for (Versions.InForce inForce : versions().inForce()) {
+            boolean needsNumber = inForce.name().equals(code.id().name())
+                    && inForce.version() >= code.version()
+                    && inForce.code()
+                            .flatMap(hash -> ledger.governance().code(hash).join())
+                            .filter(released -> DebugInformation.isOnlyDifference(released, code))
+                            .isEmpty();
+            if (needsNumber) {
+                throw cannotGoOn("raise the version in " + code.mainClass() + " to " + (inForce.version() + 1)
+                        + ", as the development ledger runs other code as version " + inForce.version());
+            }
+        }
+    }
+
+    private SettingException cannotGoOn(String remedy) {
+        return new SettingException(
+                remedy + ". Or delete " + settings.path(Setting.DIRECTORY) + " and the lists to begin anew");
+    }
+
+    private Versions versions() {
+        return ledger.query(new RegistryContract.AllVersions()).join();
+    }
+
+    private boolean areInForce(List<ContractCode> codes) {
+        Versions versions = versions();
+        return codes.stream().allMatch(code -> versions.versionOf(code.id().name()) >= code.version());
+    }
+
+    private void awaitInForce(List<ContractCode> codes) {
+        Instant deadline = ledger.now().plus(PATIENCE);
+        CountDownLatch never = new CountDownLatch(1);
+        while (!areInForce(codes)) {
+            if (ledger.now().isAfter(deadline) || !pause(never, POLL)) {
+                throw new IllegalStateException(
+                        "it has not come into force. " + ledger.health().describe());
+            }
+        }
+    }
+
+    private void stepUntilDecided(ReleaseProposer proposer, CountDownLatch stopping) {
+        Duration wait;
+        do {
+            try {
+                if (ledger.health().isRunning() && proposer.step()) {
+                    return;
+                }
+                wait = INTERVAL;
+            } catch (RuntimeException e) {
+                LOG.warn("the release of this application's contracts waits: {}", SafeText.line(reasonOf(e)));
+                wait = INTERVAL_AFTER_FAILURE;
+            }
+        } while (pause(stopping, wait));
+    }
+
+    /** Waits, and returns whether to go on. */
+    private static boolean pause(CountDownLatch stopping, Duration time) {
+        try {
+            return !stopping.await(time.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static String reasonOf(RuntimeException failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    }
+
+    @Override
+    public void stop() {
+        run.ifPresent(last -> {
+            last.stopping().countDown();
+            last.threads().close();
+        });
+        run = Optional.empty();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return run.isPresent();
+    }
+
+    @Override
+    public int getPhase() {
+        return PHASE;
+    }
+}

@@ -1,0 +1,28 @@
+package org.tallystick.internal.code;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+
+/** Tells an edit of comments or layout from an edit of a contract. Both change its hash, as class files have line numbers. */
+public final class DebugInformation {
+    private DebugInformation() {}
+
+    /** Whether two checked codes are equal but for line numbers, and the names of source files and local variables. */
+    public static boolean isOnlyDifference(ContractCode first, ContractCode second) {
+        return without(first).equals(without(second));
+    }
+
+    private static ContractCode without(ContractCode code) {
+        SortedMap<String, Bytes> classes = new TreeMap<>(code.classes());
+        classes.replaceAll((name, classFile) -> {
+            ClassWriter writer = new ClassWriter(0);
+            new ClassReader(classFile.toArray()).accept(writer, ClassReader.SKIP_DEBUG);
+            return Bytes.wrap(writer.toByteArray());
+        });
+        return new ContractCode(code.id(), code.version(), code.schema(), code.mainClass(), code.settings(), classes);
+    }
+}
