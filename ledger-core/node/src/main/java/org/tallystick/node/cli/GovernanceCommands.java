@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import org.tallystick.contract.EncodedCall;
 import java.nio.file.Path;
 import org.tallystick.model.ContractCode;
 import java.io.IOException;
@@ -63,6 +64,7 @@ final class GovernanceCommands {
                 "  epoch                              a new epoch, so a restored node votes"
             })
     static final class ProposeCalls implements Remote {
+        private static final Duration VALIDITY = Duration.ofDays(30);
         private static final String ADMIT_ON_PURPOSE = "move it on purpose with propose call members";
         private static final String SEAT_ON_PURPOSE = "give it a seat of this name with propose call governance";
 
@@ -111,7 +113,7 @@ final class GovernanceCommands {
 
         @Override
         public Reply run(RunningNode node) throws Exception {
-            List<Call<?>> others = new ArrayList<>();
+            List<EncodedCall> others = new ArrayList<>();
             for (List<String> words : ContractCommands.splitAtPlus(changes)) {
                 if (!isRelease(words)) {
                     others.addAll(calls(node, words));
@@ -130,7 +132,7 @@ final class GovernanceCommands {
         }
 
         /** Nothing is uploaded, so the releases are reviewed apart from the other calls. */
-        private Reply show(RunningNode node, List<Call<?>> others, ReleasePlan plan) {
+        private Reply show(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
             if (others.isEmpty()) {
                 return Reply.ok(plan.changedInWords());
             }
@@ -138,14 +140,13 @@ final class GovernanceCommands {
             return Reply.ok(preview + "\n" + plan.changedInWords()).with("preview", preview);
         }
 
-        /** The releases come last, so that an earlier call can cancel a version that is under way. */
-        private Reply propose(RunningNode node, List<Call<?>> others, ReleasePlan plan) {
-            List<Call<?>> calls = new ArrayList<>(others);
+        private Reply propose(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
+            List<EncodedCall> calls = new ArrayList<>(others);
             if (!plan.changed().isEmpty()) {
                 if (!others.isEmpty()) {
                     previewOrThrow(node, others); // before anything is uploaded
                 }
-                calls.addAll(plan.upload(node.ledger().governance(), signing.at(node), height));
+                calls.addAll(encoded(node, plan.upload(node.ledger().governance(), signing.at(node), height)));
             }
             Preview preview = previewOrThrow(node, calls);
             CallResult<Hash> result = signing.at(node)
@@ -154,11 +155,10 @@ final class GovernanceCommands {
             return replyAfterVote(node, result.resultOrThrow(), preview, result);
         }
 
-        private Preview previewOrThrow(RunningNode node, List<Call<?>> calls) {
-            LedgerGovernance governance = node.ledger().governance();
-            Proposal proposal =
-                    governance.proposal(calls.toArray(Call<?>[]::new)).because(reason);
-            Preview preview = governance.preview(proposal, Locale.ENGLISH).join();
+        private Preview previewOrThrow(RunningNode node, List<EncodedCall> calls) {
+            Ledger ledger = node.ledger();
+            Proposal proposal = Proposal.of(ledger.config().epoch(), ledger.now().plus(VALIDITY), calls).because(reason);
+            Preview preview = ledger.governance().preview(proposal, Locale.ENGLISH).join();
             if (preview.obstacle().isPresent()) {
                 throw Exit.REJECTED.because(
                         "it would revert: " + preview.obstacle().get());
@@ -166,15 +166,24 @@ final class GovernanceCommands {
             return preview;
         }
 
-        /** The calls of one change. */
-        private List<Call<?>> calls(RunningNode node, List<String> words) throws Exception {
-            Ledger ledger = node.ledger();
+        /** The calls of one change. A call is encoded by the schema on the ledger, as the node has no classes for it. */
+        private List<EncodedCall> calls(RunningNode node, List<String> words) throws Exception {
             if (words.get(0).equals("call")) {
                 ContractCommands.Typed call =
                         ContractCommands.Typed.of(node, words.subList(1, words.size()), ContractSchema::calls);
-                return List.of(
-                        ledger.state().codec(call.contract()).orElseThrow().call(call.encoded()));
+                return List.of(new EncodedCall(call.contract().name(), call.encoded()));
             }
+            return encoded(node, builtInCalls(node, words));
+        }
+
+        private static List<EncodedCall> encoded(RunningNode node, List<? extends Call<?>> calls) {
+            return calls.stream()
+                    .map(call -> EncodedCall.of(node.ledger().state().codec(call.getClass()), call))
+                    .toList();
+        }
+
+        private List<Call<?>> builtInCalls(RunningNode node, List<String> words) throws IOException {
+            Ledger ledger = node.ledger();
             String changeAndArgumentCount = words.get(0) + " " + (words.size() - 1);
             return switch (changeAndArgumentCount) {
                 case "admit 1" -> admission(ledger, card(words));

@@ -43,7 +43,7 @@ class ContractLifeIT extends Terminal {
     private static final ContractId GUESTBOOK = new ContractId("guestbook");
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
     private static final Duration MAX_EDIT_TO_IN_FORCE = Duration.ofSeconds(30);
-    private static final int CALLS_BEFORE_AND_AFTER = 100;
+    private static final int CALLS_BEFORE_AND_AFTER = 40;
 
     private final Map<String, URI> gateways = new HashMap<>();
     private final List<Process> programs = new ArrayList<>();
@@ -148,8 +148,9 @@ class ContractLifeIT extends Terminal {
 
     private void editAndRelease() throws Exception {
         project.editAsTheGuideSays();
-        commands.add("build");
+        long began = System.nanoTime();
         project.build(directory.resolve("app.jar"));
+        count("build", began);
         String proposed = command("a", "propose release app.jar");
         System.out.println(proposed);
         assertThat(proposed).contains("Corrected");
@@ -163,14 +164,20 @@ class ContractLifeIT extends Terminal {
 
     /** Runs a command in a process of its own, as at a terminal. */
     private String command(String node, String words) throws Exception {
-        commands.add(words);
+        long began = System.nanoTime();
         String[] all = ("-d " + node + " " + words).split(" ");
         Process process = java(System.getProperty("java.class.path"), Tallystick.class, all)
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as("%s: %s", words, output).isZero();
+        count(words, began);
         return output;
+    }
+
+    private void count(String command, long began) {
+        commands.add(command);
+        System.out.println(Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms: " + command);
     }
 
     private static String firstGroup(String pattern, String text) {

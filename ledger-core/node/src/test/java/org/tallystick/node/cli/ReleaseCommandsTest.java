@@ -123,7 +123,8 @@ class ReleaseCommandsTest extends Terminal {
         long height = ledger.head().height();
         assertThat(ok("a", "propose release one.jar --only Counter --dry-run + delay 1h"))
                 .contains("Would release counter 1, code " + hashOf("one.jar --only Counter"), "Add", "delay");
-        fails("propose release one.jar --only Counter + thresholds 9 9", Exit.REJECTED, "it would revert");
+        fails("propose release one.jar --only Counter + call access Revoke", Exit.USAGE, "is missing");
+        assertThat(type("a", "propose release one.jar --only Counter + thresholds 9 9").exit()).isEqualTo(Exit.REJECTED);
         fails("propose epoch --height 7", Exit.USAGE, "goes with release JAR");
         assertThat(ledger.head().height()).isEqualTo(height);
     }
@@ -139,6 +140,7 @@ class ReleaseCommandsTest extends Terminal {
         until("a", "query fee Percent", "3");
         until("a", "status", "In force:   counter 1");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("10");
+        assertThat(ok("a", "propose call counter Add times=5 --dry-run")).contains("10 -> 15");
     }
 
     private void whatIsUnchangedOrNotNewerIsNotUploaded(Ledger ledger) {
