@@ -1,21 +1,16 @@
 package org.tallystick.spring;
 
-import java.time.Instant;
-import java.util.concurrent.CountDownLatch;
-import org.tallystick.internal.runtime.SystemRuntime;
-import org.tallystick.spi.runtime.NodeRuntime;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.tallystick.internal.code.DebugInformation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 import org.tallystick.api.AccountClient;
@@ -23,12 +18,15 @@ import org.tallystick.api.Ledger;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.code.DebugInformation;
+import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
+import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Brings the versions of contract beans onto the ledger.

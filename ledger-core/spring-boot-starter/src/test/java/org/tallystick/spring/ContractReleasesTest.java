@@ -77,10 +77,12 @@ class ContractReleasesTest {
     private ApplicationContextRunner developmentHostWith(String source) throws Exception {
         Path classes = Files.createTempDirectory(directory, "classes");
         Path file = Files.writeString(classes.resolve("Answer.java"), source);
-        String[] words = {"-proc:none", "--release", "17", "-cp", System.getProperty("java.class.path"), file.toString()};
+        String[] words = {"-proc:none", "--release", "17", "-cp", System.getProperty("java.class.path"), file.toString()
+        };
         assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, words))
                 .isZero();
-        URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+        URLClassLoader loader = new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
         loaders.add(loader);
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(LedgerAutoConfiguration.class))
@@ -110,7 +112,8 @@ class ContractReleasesTest {
         developmentHostWith(edited.replace("\", 1)", "\", 2)"))
                 .withBean(Bell.class)
                 .run(context -> {
-                    assertThat(versionOf("answer", context.getBean(Ledger.class))).isEqualTo(2);
+                    assertThat(versionOf("answer", context.getBean(Ledger.class)))
+                            .isEqualTo(2);
                     Hosts.ring(context, 1);
                 });
     }
@@ -120,7 +123,9 @@ class ContractReleasesTest {
         Identity identity = Identity.of(key(), Optional.of(key()));
         List<Governor> seats = Stream.of(0, 1, 2)
                 .map(i -> new Governor(
-                        "g" + i, AccountCodec.idOf(governors.get(i).publicKey()), governors.get(i).publicKey()))
+                        "g" + i,
+                        AccountCodec.idOf(governors.get(i).publicKey()),
+                        governors.get(i).publicKey()))
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
         Ledger ledger = Ledger.builder()
@@ -165,7 +170,9 @@ class ContractReleasesTest {
             assertThat(proposal.approvals()).hasSize(2);
             call(ledger, 1, new GovernanceContract.Retract(proposal.proposer(), proposal.id()));
             second.step();
-            assertThat(open(ledger).get(0).approvals()).as("after a person retracted").hasSize(1);
+            assertThat(open(ledger).get(0).approvals())
+                    .as("after a person retracted")
+                    .hasSize(1);
             call(ledger, 1, new GovernanceContract.Oppose(proposal.proposer(), proposal.id()));
             assertThatThrownBy(proposer(ledger, 1)::step).hasMessageContaining("opposes it");
             call(ledger, 1, new GovernanceContract.Approve(proposal.proposer(), proposal.id()));
@@ -191,11 +198,17 @@ class ContractReleasesTest {
             governance
                     .release(ledger.account(governors.get(0)), List.of(code), new Change.SetDelay(60_000))
                     .join();
-            call(ledger, 1, new GovernanceContract.Propose(governance.proposal(Release.of(code).from(1_000_000))));
+            call(
+                    ledger,
+                    1,
+                    new GovernanceContract.Propose(
+                            governance.proposal(Release.of(code).from(1_000_000))));
 
             assertThatThrownBy(proposer(ledger, 0)::step).hasMessageContaining("would replace this governor's");
             proposer(ledger, 2).step();
-            assertThat(open(ledger)).hasSize(3).allMatch(proposal -> proposal.approvals().size() == 1);
+            assertThat(open(ledger))
+                    .hasSize(3)
+                    .allMatch(proposal -> proposal.approvals().size() == 1);
         }
     }
 }

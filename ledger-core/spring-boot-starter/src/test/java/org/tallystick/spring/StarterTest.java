@@ -179,15 +179,16 @@ class StarterTest {
                 "true",
                 "description",
                 "Whether to open a node.")));
-        all.add(JsonText.object(
-                "name",
-                ContractReleases.PROPERTY,
-                "type",
-                "java.lang.Boolean",
-                "defaultValue",
-                "false",
-                "description",
-                "Whether the account proposes or approves the release of contract beans that are newer than the ledger's."));
+        all.add(
+                JsonText.object(
+                        "name",
+                        ContractReleases.PROPERTY,
+                        "type",
+                        "java.lang.Boolean",
+                        "defaultValue",
+                        "false",
+                        "description",
+                        "Whether the account proposes or approves the release of contract beans that are newer than the ledger's."));
         Stream.of(Setting.values())
                 .filter(setting -> !setting.isOfProgram())
                 .forEach(setting -> all.add(JsonText.object(

@@ -1,13 +1,13 @@
 package org.tallystick.node.cli;
 
-import java.util.List;
-import org.tallystick.model.ContractCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.tallystick.model.ContractCode;
 
 /**
  * The files that a command line names, as the process in which it was typed sees them.

@@ -80,12 +80,13 @@ final class CodeCommands {
                     .governance()
                     .code(hash)
                     .join()
-                    .orElseThrow(() -> Exit.USAGE.because("the ledger has no code " + hash
-                            + "; tallystick vote and tallystick status show hashes"));
+                    .orElseThrow(() -> Exit.USAGE.because(
+                            "the ledger has no code " + hash + "; tallystick vote and tallystick status show hashes"));
             OwnerOnlyFile.create(file, jarOf(code), JdkProvider.random());
             String text = file + " has the classes of " + line(code) + ".";
             if (code.settings().size() > 0) {
-                text += "\nThe hash also covers these encoded settings: " + code.settings().toHex();
+                text += "\nThe hash also covers these encoded settings: "
+                        + code.settings().toHex();
             }
             return new Reply(Exit.OK, text, json(code))
                     .with("file", file)

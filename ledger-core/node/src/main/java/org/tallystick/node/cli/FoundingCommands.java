@@ -1,7 +1,5 @@
 package org.tallystick.node.cli;
 
-import picocli.CommandLine;
-import org.tallystick.model.ContractRef;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +27,7 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -38,6 +37,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Reply;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -33,7 +33,8 @@ record JarComparison(List<String> differences) {
         return own.stream()
                 .filter(code -> code.id().name().equals(release.name()))
                 .findFirst()
-                .map(code -> governance.compare(release.code().orElseThrow(), code).join())
+                .map(code ->
+                        governance.compare(release.code().orElseThrow(), code).join())
                 .orElse(List.of("your jar has no such contract"));
     }
 

@@ -1,23 +1,22 @@
 package org.tallystick.node.cli;
 
-import java.util.TreeMap;
-import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.JsonText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.InvalidCodeException;
+import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;

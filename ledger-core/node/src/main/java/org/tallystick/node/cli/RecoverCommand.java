@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.tallystick.api.BlockRef;
-import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RecoveryResult;
 import org.tallystick.codec.GenesisCodec;

@@ -2,9 +2,9 @@ package org.tallystick.node.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
-import java.util.Locale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,7 +32,8 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
         List<ContractCode> unchanged = new ArrayList<>();
         packaged.forEach(code -> (isReleased(code.hash(), node.versions()) ? unchanged : changed).add(code));
         List<Preview.CodeReview> reviews = changed.stream()
-                .map(code -> node.ledger().governance().review(code, Locale.ENGLISH).join())
+                .map(code ->
+                        node.ledger().governance().review(code, Locale.ENGLISH).join())
                 .toList();
         requireNoProblems(reviews, "nothing was uploaded");
         return new ReleasePlan(changed, reviews, unchanged);
@@ -79,7 +80,9 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
     String changedInWords() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < changed.size(); i++) {
-            text.append("Would release ").append(CodeCommands.line(changed.get(i))).append(".\n");
+            text.append("Would release ")
+                    .append(CodeCommands.line(changed.get(i)))
+                    .append(".\n");
             reviews.get(i).difference().forEach(line -> text.append("  " + SafeText.line(line) + "\n"));
         }
         return text.toString();

@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
-import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;

@@ -1,7 +1,5 @@
 package org.tallystick.node.cli;
 
-import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.Versions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,9 +8,10 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Governor;

@@ -1,9 +1,9 @@
 package org.tallystick.node.cli;
 
-import java.util.List;
-import java.util.ArrayList;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -112,9 +112,9 @@ final class StatusCommand implements Remote {
                 .with("peers", now.peers())
                 .with("validators", validators)
                 .with("contracts", versions)
-.with("inForce", report.inForceAsJson())
-.with("coming", report.comingAsJson())
-.with("needsConsent", report.withheld());
+                .with("inForce", report.inForceAsJson())
+                .with("coming", report.comingAsJson())
+                .with("needsConsent", report.withheld());
     }
 
     private static String line(Map<String, Object> all) {

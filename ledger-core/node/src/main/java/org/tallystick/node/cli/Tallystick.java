@@ -2,7 +2,6 @@ package org.tallystick.node.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
-import org.tallystick.model.ContractCode;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.NodeSettings;
@@ -56,8 +56,8 @@ import picocli.CommandLine.ScopeType;
             ReadCommand.class,
             ProveCommand.class,
             CheckProofCommand.class,
-            GovernanceCommands.ProposeCalls.class,
-            GovernanceCommands.CastVote.class,
+            ProposeCommand.class,
+            VoteCommand.class,
             CodeCommands.CheckJar.class,
             CodeCommands.ExportJar.class,
             CodeCommands.Accept.class,

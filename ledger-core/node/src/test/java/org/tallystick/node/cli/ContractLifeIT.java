@@ -134,7 +134,8 @@ class ContractLifeIT extends Terminal {
 
     /** The clients keep the encoding of the first version. */
     private Bytes writeOfVersion1() throws Exception {
-        Bytes json = LedgerGovernance.codeIn(directory.resolve("app.jar")).get(0).schema();
+        Bytes json =
+                LedgerGovernance.codeIn(directory.resolve("app.jar")).get(0).schema();
         ContractSchema schema = ContractSchema.parse(json.toUtf8());
         return new SchemaDecoder(schema)
                 .encode(new RecordValue(schema.calls().get(0).type(), List.of("Again")));

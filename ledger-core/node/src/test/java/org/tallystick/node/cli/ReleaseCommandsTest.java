@@ -2,13 +2,13 @@ package org.tallystick.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -98,7 +98,9 @@ class ReleaseCommandsTest extends Terminal {
                 "", Map.of(Setting.DIRECTORY, directory.resolve("a").toString(), Setting.LISTEN, "127.0.0.1:0"));
         Validator validator = settings.createKeys().validator("node"); // no governor has this name
         List<Governor> governors = Stream.of(
-                        governor("a", settings.account()), governor("b", key("b", settings)), governor("c", key("c", settings)))
+                        governor("a", settings.account()),
+                        governor("b", key("b", settings)),
+                        governor("c", key("c", settings)))
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
         GenesisFile.save(
@@ -124,7 +126,9 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(ok("a", "propose release one.jar --only Counter --dry-run + delay 1h"))
                 .contains("Would release counter 1, code " + hashOf("one.jar --only Counter"), "Add", "delay");
         fails("propose release one.jar --only Counter + call access Revoke", Exit.USAGE, "is missing");
-        assertThat(type("a", "propose release one.jar --only Counter + thresholds 9 9").exit()).isEqualTo(Exit.REJECTED);
+        assertThat(type("a", "propose release one.jar --only Counter + thresholds 9 9")
+                        .exit())
+                .isEqualTo(Exit.REJECTED);
         fails("propose epoch --height 7", Exit.USAGE, "goes with release JAR");
         assertThat(ledger.head().height()).isEqualTo(height);
     }
@@ -156,11 +160,15 @@ class ReleaseCommandsTest extends Terminal {
         String proposed = ok("a", "propose release two.jar --set Fee.percent=3 --height 3 --key b.p12 --json");
         assertThat(proposed).contains("\"releases\":[{\"name\":\"counter\",\"version\":2,\"code\":\"" + hash);
         assertThat(proposed).contains("\"unchanged\":[{\"name\":\"fee\"");
-        ok("a", "vote --key c.p12 " + JsonText.parse(proposed).members().get("id").text());
+        ok(
+                "a",
+                "vote --key c.p12 "
+                        + JsonText.parse(proposed).members().get("id").text());
 
         until("a", "status", "tallystick accept " + hash);
         Typed status = type("a", "status");
-        assertThat(status.out()).contains("Coming:     counter 2 from block 3", "announced by no validator; it needs 1");
+        assertThat(status.out())
+                .contains("Coming:     counter 2 from block 3", "announced by no validator; it needs 1");
         assertThat(status.exit()).isEqualTo(Exit.ATTENTION);
         assertThat(type("a", "status --json").out()).contains("\"needsConsent\":[\"" + hash);
 

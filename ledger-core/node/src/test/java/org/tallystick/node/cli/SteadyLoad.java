@@ -79,7 +79,8 @@ final class SteadyLoad implements AutoCloseable {
                 TransactionCodec.encodeBody(signed.body()).toHex(),
                 "signatures",
                 signed.witnesses().stream()
-                        .map(signature -> signature.key() + ":" + signature.signature().toHex())
+                        .map(signature ->
+                                signature.key() + ":" + signature.signature().toHex())
                         .toList()));
         HttpRequest request = HttpRequest.newBuilder(gateway.resolve("/v1/transactions"))
                 .header("Content-Type", "application/json")

@@ -1,0 +1,266 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.SafeText;
+import org.tallystick.model.Validator;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.schema.ContractSchema;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a proposal of the changes that a governor has typed, after a preview. */
+@Command(
+        name = "propose",
+        description = "Propose changes, all or none; they replace your open proposal.",
+        footerHeading = "%nChanges:%n",
+        footer = {
+            "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
+            "  release JAR                        its contracts that have changed",
+            "  admit CARD                         an organisation's node and account",
+            "  add CARD                           a validator, once it is admitted",
+            "  replace VALIDATOR CARD             a validator by another, likewise",
+            "  remove VALIDATOR                   a validator",
+            "  add-governor CARD                  a governor, with its recovery key",
+            "  replace-governor NAME CARD         a governor, or its recovery key",
+            "  remove-governor NAME               a governor",
+            "  thresholds DECIDE RECOVER          how many governors are needed",
+            "  delay TIME                         of decisions, such as 0s, 90m or 48h",
+            "  epoch                              a new epoch, so a restored node votes"
+        })
+final class ProposeCommand implements Remote {
+    private static final Duration VALIDITY = Duration.ofDays(30);
+    private static final String ADMIT_ON_PURPOSE = "move it on purpose with propose call members";
+    private static final String SEAT_ON_PURPOSE = "give it a seat of this name with propose call governance";
+
+    @CommandLine.Mixin
+    private RunningNode.Signing signing;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Stands on the ledger for good.")
+    private String reason = "";
+
+    @Option(names = "--dry-run", description = "Only show what it would change.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--height",
+            paramLabel = "BLOCK",
+            description = "The first block of released code. Default: as soon as possible.")
+    private long height;
+
+    @CommandLine.Mixin
+    private JarOptions jarOptions;
+
+    @CommandLine.ParentCommand
+    private Tallystick program;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "CHANGE",
+            description = "One of those below, or several with + between them.")
+    private List<String> changes;
+
+    @Override
+    public List<ContractCode> packageJars(Tallystick caller) throws IOException {
+        List<Path> jars = ContractCommands.splitAtPlus(changes).stream()
+                .filter(ProposeCommand::isRelease)
+                .map(words -> caller.file(words.get(1)))
+                .toList();
+        if (height < 0 || (height > 0 && jars.isEmpty())) {
+            throw Exit.USAGE.because("--height is the number of a block, and goes with release JAR");
+        }
+        return jarOptions.packageAll(jars);
+    }
+
+    private static boolean isRelease(List<String> words) {
+        return words.size() == 2 && words.get(0).equals("release");
+    }
+
+    @Override
+    public Reply run(RunningNode node) throws Exception {
+        List<EncodedCall> others = new ArrayList<>();
+        for (List<String> words : ContractCommands.splitAtPlus(changes)) {
+            if (!isRelease(words)) {
+                others.addAll(calls(node, words));
+            }
+        }
+        ReleasePlan plan = ReleasePlan.of(node, program.packagedCode());
+        Reply reply;
+        if (others.isEmpty() && plan.changed().isEmpty()) {
+            reply = Reply.ok("Nothing was proposed.");
+        } else {
+            reply = dryRun ? show(node, others, plan) : propose(node, others, plan);
+        }
+        return new Reply(reply.exit(), plan.unchangedInWords() + reply.text(), reply.json())
+                .with("releases", ReleasePlan.json(plan.reviews()))
+                .with("unchanged", plan.unchangedAsJson());
+    }
+
+    /** Nothing is uploaded, so the releases are reviewed apart from the other calls. */
+    private Reply show(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
+        if (others.isEmpty()) {
+            return Reply.ok(plan.changedInWords());
+        }
+        Preview preview = previewOrThrow(node, others);
+        return Reply.ok(preview + "\n" + plan.changedInWords()).with("preview", preview);
+    }
+
+    private Reply propose(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
+        List<EncodedCall> calls = new ArrayList<>(others);
+        if (!plan.changed().isEmpty()) {
+            if (!others.isEmpty()) {
+                previewOrThrow(node, others); // before anything is uploaded
+            }
+            calls.addAll(encoded(node, plan.upload(node.ledger().governance(), signing.at(node), height)));
+        }
+        Preview preview = previewOrThrow(node, calls);
+        CallResult<Hash> result = signing.at(node)
+                .call(new GovernanceContract.Propose(preview.proposal()))
+                .join();
+        return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result);
+    }
+
+    private Preview previewOrThrow(RunningNode node, List<EncodedCall> calls) {
+        Ledger ledger = node.ledger();
+        Proposal proposal = Proposal.of(ledger.config().epoch(), ledger.now().plus(VALIDITY), calls)
+                .because(reason);
+        Preview preview = ledger.governance().preview(proposal, Locale.ENGLISH).join();
+        if (preview.obstacle().isPresent()) {
+            throw Exit.REJECTED.because("it would revert: " + preview.obstacle().get());
+        }
+        return preview;
+    }
+
+    /** The calls of one change. A call is encoded by the schema on the ledger, as the node has no classes for it. */
+    private List<EncodedCall> calls(RunningNode node, List<String> words) throws Exception {
+        if (words.get(0).equals("call")) {
+            ContractCommands.Typed call =
+                    ContractCommands.Typed.of(node, words.subList(1, words.size()), ContractSchema::calls);
+            return List.of(new EncodedCall(call.contract().name(), call.encoded()));
+        }
+        return encoded(node, builtInCalls(node, words));
+    }
+
+    private static List<EncodedCall> encoded(RunningNode node, List<? extends Call<?>> calls) {
+        return calls.stream()
+                .map(call -> EncodedCall.of(node.ledger().state().codec(call.getClass()), call))
+                .toList();
+    }
+
+    private List<Call<?>> builtInCalls(RunningNode node, List<String> words) throws IOException {
+        Ledger ledger = node.ledger();
+        String changeAndArgumentCount = words.get(0) + " " + (words.size() - 1);
+        return switch (changeAndArgumentCount) {
+            case "admit 1" -> admission(ledger, card(words));
+            case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(words), ledger)));
+            case "replace 2" ->
+                List.of(new Change.ReplaceValidator(
+                        node.validator(words.get(1)).key(), validatorOf(card(words), ledger)));
+            case "remove 1" ->
+                List.of(new Change.RemoveValidator(node.validator(words.get(1)).key()));
+            case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(words), ledger)));
+            case "replace-governor 2" ->
+                List.of(new Change.ReplaceGovernor(
+                        node.governor(words.get(1)).account(), governorOf(card(words), ledger)));
+            case "remove-governor 1" ->
+                List.of(new Change.RemoveGovernor(node.governor(words.get(1)).account()));
+            case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
+            case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
+            // Every change ends the epoch, even one that sets the parameters that are in force.
+            case "epoch 0" -> List.of(new Change.SetParameters(ledger.config().parameters()));
+            default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
+        };
+    }
+
+    /** A newcomer writes its own card, and the governors' admission would take any key from its organisation. */
+    private static List<Call<?>> admission(Ledger ledger, MemberCard card) {
+        String name = card.validator().name();
+        NodeId node = card.validator().node();
+        AccountId account = card.governor().account();
+        requireNoOtherOwner("node", ownerOf(node, ledger), name, ADMIT_ON_PURPOSE);
+        requireNoOtherOwner("account", ownerOf(account, ledger), name, ADMIT_ON_PURPOSE);
+        return List.of(
+                new MembersContract.AdmitOrganisation(name),
+                new MembersContract.AdmitNode(name, node),
+                new MembersContract.AdmitAccount(name, account));
+    }
+
+    /** The governors see the card's name, so a member must not get a further seat under another one. */
+    private static Validator validatorOf(MemberCard card, Ledger ledger) {
+        Validator validator = card.validator();
+        requireNoOtherOwner("node", named(ownerOf(validator.node(), ledger)), validator.name(), SEAT_ON_PURPOSE);
+        return validator;
+    }
+
+    /** As {@link #validatorOf}, for the seat of a governor. */
+    private static Governor governorOf(MemberCard card, Ledger ledger) {
+        Governor governor = card.governor();
+        requireNoOtherOwner("account", named(ownerOf(governor.account(), ledger)), governor.name(), SEAT_ON_PURPOSE);
+        return governor;
+    }
+
+    /** Observers and further governors of the genesis share an organisation without a name, which no seat can bear. */
+    private static Optional<String> named(Optional<String> organisation) {
+        return organisation.filter(name -> !name.isEmpty());
+    }
+
+    private static Optional<String> ownerOf(NodeId node, Ledger ledger) {
+        return ledger.genesis().lists(MembersContract.ID)
+                ? ledger.query(new MembersContract.AllMembers()).join().organisationOf(node)
+                : Optional.empty();
+    }
+
+    private static Optional<String> ownerOf(AccountId account, Ledger ledger) {
+        return ledger.genesis().lists(MembersContract.ID)
+                ? ledger.query(new MembersContract.OrganisationOf(account)).join()
+                : Optional.empty();
+    }
+
+    private static void requireNoOtherOwner(String what, Optional<String> owner, String name, String remedy) {
+        if (owner.isPresent() && !owner.get().equals(name)) {
+            throw Exit.REJECTED.because("the card's " + what + " belongs to " + SafeText.quote(owner.get())
+                    + "; ask for another card, or " + remedy);
+        }
+    }
+
+    private static int count(String word) {
+        if (!word.matches("[0-9]{1,3}")) {
+            throw Exit.USAGE.because("a threshold is a number of governors, such as 3");
+        }
+        return Integer.parseInt(word);
+    }
+
+    private static Duration time(String word) {
+        if (!word.matches("[0-9]{1,9}[smh]")) {
+            throw Exit.USAGE.because("a delay is a number of seconds, minutes or hours, such as 0s, 90m or 48h");
+        }
+        return Duration.parse("PT" + word);
+    }
+
+    /** Reads the card that the last word names. */
+    private MemberCard card(List<String> words) throws IOException {
+        return MemberCard.read(program.file(words.get(words.size() - 1)));
+    }
+}

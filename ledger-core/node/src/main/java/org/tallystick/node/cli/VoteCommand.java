@@ -1,0 +1,207 @@
+package org.tallystick.node.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Preview;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
+import org.tallystick.node.cli.Tallystick.Remote;
+import org.tallystick.node.cli.Tallystick.Reply;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows the open proposals to a governor, and sends its votes. */
+@Command(name = "vote", description = "Show the open proposals, or approve one.")
+final class VoteCommand implements Remote {
+    private static final String CONSENT_NOTE = """
+        Your approval lets your node run this code. A node without consent stops at the
+        code's first block, until its operator types tallystick accept with the hash.
+        """;
+
+    @CommandLine.Mixin
+    private RunningNode.Signing signing;
+
+    @Option(names = "--retract", description = "Take your approval or objection back.")
+    private boolean retract;
+
+    @Option(names = "--oppose", description = "Object. A proposal runs only if more approve than object.")
+    private boolean oppose;
+
+    @Option(
+            names = "--jar",
+            paramLabel = "JAR",
+            description = "Compare released code with your build; approve only the same. Repeatable.")
+    private List<String> jars = new ArrayList<>(); // not paths, since the node need not see them
+
+    @CommandLine.Mixin
+    private JarOptions jarOptions;
+
+    @CommandLine.ParentCommand
+    private Tallystick program;
+
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the proposal.")
+    private String id;
+
+    @Override
+    public List<ContractCode> packageJars(Tallystick caller) throws IOException {
+        return jarOptions.packageAll(jars.stream().map(caller::file).toList());
+    }
+
+    @Override
+    public Reply run(RunningNode node) {
+        if (id == null && (retract || oppose)) {
+            throw Exit.USAGE.because("give the id of the proposal; tallystick vote lists them");
+        }
+        GovernanceStatus status = node.governance();
+        List<OpenProposal> alive = status.open().stream().filter(node::isAlive).toList();
+        return id == null ? list(node, alive, status) : cast(node, alive);
+    }
+
+    private Reply list(RunningNode node, List<OpenProposal> alive, GovernanceStatus status) {
+        StringJoiner text = new StringJoiner("\n\n").setEmptyValue("There is no open proposal.");
+        List<Object> proposals = new ArrayList<>();
+        for (OpenProposal open : alive) {
+            Preview preview = preview(node, open);
+            String reason = SafeText.quote(open.proposal().reason());
+            StringBuilder entry = new StringBuilder(preview + "\nReason: " + reason + "\n");
+            Map<String, Object> json = json(open, preview);
+            comparison(node, preview).ifPresent(comparison -> {
+                entry.append(comparison.inWords()).append('\n');
+                json.put("differencesFromJar", comparison.differences());
+            });
+            text.add(entry + consentNote(preview) + progress(open, status));
+            proposals.add(json);
+        }
+        return Reply.ok(text.toString()).with("proposals", proposals);
+    }
+
+    private static Map<String, Object> json(OpenProposal open, Preview preview) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("id", open.id());
+        json.put("reason", open.proposal().reason());
+        json.put("approvals", open.approvals());
+        json.put("objections", open.objections());
+        open.runsFrom().ifPresent(time -> json.put("runsFrom", time.toString()));
+        json.put("preview", preview);
+        json.put("releases", ReleasePlan.json(preview.releases()));
+        return json;
+    }
+
+    private static String consentNote(Preview preview) {
+        return preview.releases().stream()
+                        .noneMatch(review -> review.release().code().isPresent())
+                ? ""
+                : CONSENT_NOTE;
+    }
+
+    private Optional<JarComparison> comparison(RunningNode node, Preview preview) {
+        return jars.isEmpty()
+                ? Optional.empty()
+                : Optional.of(JarComparison.of(node.ledger().governance(), preview, program.packagedCode()));
+    }
+
+    private void requireFitToApprove(RunningNode node, Preview preview) {
+        ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
+        List<String> differences =
+                comparison(node, preview).map(JarComparison::differences).orElse(List.of());
+        if (!differences.isEmpty()) {
+            throw Exit.CONTRACTS.because("no vote was sent, as your jar does not have the same code:", differences);
+        }
+    }
+
+    private Reply cast(RunningNode node, List<OpenProposal> alive) {
+        for (OpenProposal open : alive) {
+            if (open.id().toHex().equals(id)) {
+                Preview preview = preview(node, open); // before the vote, which may carry the proposal out
+                if (!retract && !oppose) {
+                    requireFitToApprove(node, preview);
+                }
+                CallResult<Void> result = signing.at(node).call(vote(open)).join();
+                return replyAfterVote(node, open.id(), preview, result);
+            }
+        }
+        throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them."
+                + " If a release has passed without you, see tallystick status");
+    }
+
+    private static Preview preview(RunningNode node, OpenProposal open) {
+        return node.ledger()
+                .governance()
+                .preview(open.proposal(), Locale.ENGLISH)
+                .join();
+    }
+
+    private Call<Void> vote(OpenProposal open) {
+        if (retract && oppose) {
+            throw Exit.USAGE.because("give either --retract or --oppose");
+        } else if (oppose) {
+            return new GovernanceContract.Oppose(open.proposer(), open.id());
+        }
+        return retract
+                ? new GovernanceContract.Retract(open.proposer(), open.id())
+                : new GovernanceContract.Approve(open.proposer(), open.id());
+    }
+
+    /** Says where a proposal stands after a call that has made it or voted on it; throws if that call failed. */
+    static Reply replyAfterVote(RunningNode node, Hash id, Preview preview, CallResult<?> result) {
+        result.resultOrThrow();
+        boolean executed = result.events().contains(new GovernanceContract.Executed(id));
+        GovernanceStatus status = node.governance();
+        String state = executed
+                ? "It has been carried out."
+                : status.open().stream()
+                        .filter(open -> open.id().equals(id))
+                        .findFirst()
+                        .map(open -> progress(open, status))
+                        .orElse("It is no longer open.");
+        if (executed && !preview.releases().isEmpty()) {
+            state +=
+                    " It comes into force when a quorum of validators has\nannounced it; tallystick status shows that.";
+        }
+        return Reply.ok(preview + "\n" + state)
+                .with("id", id)
+                .with("executed", executed)
+                .with("preview", preview);
+    }
+
+    /** The votes on an open proposal, and the command that a governor would run next. */
+    private static String progress(OpenProposal open, GovernanceStatus status) {
+        Governance governance = status.governance();
+        String opposed = open.objections().isEmpty() ? "" : "Opposed by " + names(open.objections(), governance) + ". ";
+        String next;
+        if (open.runsFrom().isEmpty()) {
+            next = "To approve:\ntallystick vote ";
+        } else if (governance.delayMs() > 0) {
+            next = "It runs from " + open.runsFrom().get() + ". To call it off:\ntallystick vote --oppose ";
+        } else {
+            next = "It waits for a new validator or a height, or reverts:\ntallystick vote ";
+        }
+        return "Approved by " + names(open.approvals(), governance) + "; " + governance.threshold() + " are needed. "
+                + opposed + next + open.id();
+    }
+
+    private static String names(List<AccountId> accounts, Governance governance) {
+        return accounts.stream()
+                .flatMap(account -> governance.find(account).stream())
+                .map(Governor::name)
+                .collect(Collectors.joining(", "));
+    }
+}
