@@ -1,0 +1,144 @@
+package org.tallystick.benchmarks.chain;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import javax.tools.ToolProvider;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+import org.tallystick.benchmarks.fixture.BenchLedger;
+import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import org.tallystick.benchmarks.fixture.Transfers;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.Contract;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Receipt;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/**
+ * Executing a block of 1,000 payments of the example contract {@code Voucher}, loaded and under the brake as on a node;
+ * payments a second on one thread. The limit is the same contract as the compiler wrote it. The example is compiled from its
+ * source, so that this module does not wait for the examples in the build; run it inside the repository.
+ */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.Throughput)
+@OutputTimeUnit(TimeUnit.SECONDS)
+@Warmup(iterations = 5, time = 1)
+@Measurement(iterations = 5, time = 1)
+@Fork(2)
+public class VoucherBenchmark {
+    private static final String CLASS = "org.tallystick.examples.voucher.Voucher";
+    private static final String SOURCE = "examples/src/main/java/" + CLASS.replace('.', '/') + ".java";
+    private static final ContractId VOUCHER = new ContractId("voucher");
+    private static final int HOLDERS = 2_000;
+    private static final int SHOPS = 100;
+    private static final int BLOCK = 1_000;
+    private static final int ISSUER = 0;
+
+    private final List<EncodedTransaction> block = new ArrayList<>();
+    private final Transfers accounts = new Transfers(BenchLedger.chainId(), HOLDERS);
+    private TemporaryDirectory classes;
+    private URLClassLoader host;
+    private BenchLedger ledger;
+    private ContractSet loaded;
+    private ContractSet plain;
+
+    /** Compiles and loads the contract, gives each holder a budget, and makes the block. */
+    @Setup
+    public void prepare() throws IOException, ReflectiveOperationException {
+        SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
+        Contract<?> voucher = compileVoucher();
+        plain = ContractSet.of(List.of(voucher), verifier);
+        loaded = ContractSet.of(List.of(LoadedCode.load(CodePackager.of(voucher))), verifier);
+        ledger = new BenchLedger(new InMemoryStorage(), verifier);
+        ledger.makeFinal(ledger.build(loaded, scheme()));
+        Random random = new Random(4);
+        for (int i = 0; i < BLOCK; i++) {
+            CanonicalWriter pay = call("Pay").hash(account(ISSUER)).hash(account(random.nextInt(SHOPS)));
+            block.add(accounts.unsigned(random.nextInt(HOLDERS), VOUCHER, pay.u64(1).toBytes()));
+        }
+        if (!ledger.execute(loaded, block).receipts().receipts().stream().allMatch(Receipt::succeeded)) {
+            throw new IllegalStateException("the payments do not succeed; has " + SOURCE + " changed?");
+        }
+    }
+
+    private Contract<?> compileVoucher() throws IOException, ReflectiveOperationException {
+        Path root = Path.of("").toAbsolutePath();
+        while (root.getParent() != null && !Files.exists(root.resolve(SOURCE))) {
+            root = root.getParent();
+        }
+        classes = new TemporaryDirectory();
+        String[] arguments = {"-g", "-proc:none", "--release", "17", "-d", classes.path().toString(), root.resolve(SOURCE).toString()};
+        if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments) != 0) {
+            throw new IllegalStateException(SOURCE + " cannot be compiled; run this inside the repository");
+        }
+        host = new URLClassLoader(new URL[] {classes.path().toUri().toURL()}, getClass().getClassLoader());
+        return (Contract<?>) host.loadClass(CLASS).getConstructor().newInstance();
+    }
+
+    private List<EncodedTransaction> scheme() {
+        List<CanonicalWriter> calls = new ArrayList<>(List.of(call("Open").i64(2 * Transfers.BEGIN)));
+        for (int shop = 0; shop < SHOPS; shop++) {
+            calls.add(call("Admit").hash(account(shop)));
+        }
+        for (int holder = 0; holder < HOLDERS; holder++) {
+            calls.add(call("Issue").hash(account(holder)).u64(1_000_000));
+        }
+        return calls.stream().map(call -> accounts.unsigned(ISSUER, VOUCHER, call.toBytes())).toList();
+    }
+
+    private static CanonicalWriter call(String name) {
+        return new CanonicalWriter(128).raw(Bytes.utf8(name + '\0'));
+    }
+
+    private Hash account(int number) {
+        return accounts.account(number).hash();
+    }
+
+    /** Without instrumentation. */
+    @Benchmark
+    @OperationsPerInvocation(BLOCK)
+    public BlockState.Executed rawClasses() {
+        return ledger.execute(plain, block);
+    }
+
+    /** Runs the loaded contract and makes the tree after it, with its root. */
+    @Benchmark
+    @OperationsPerInvocation(BLOCK)
+    public BlockState.Executed execute() {
+        return ledger.execute(loaded, block);
+    }
+
+    /** Closes the ledger, and removes the classes. */
+    @TearDown
+    public void close() throws IOException {
+        ledger.close();
+        host.close();
+        classes.close();
+    }
+}
