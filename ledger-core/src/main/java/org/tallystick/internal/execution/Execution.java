@@ -144,23 +144,28 @@ public final class Execution {
         Optional<String> shortfall = bill.shortfall(body, transaction.size());
         return shortfall.isPresent()
                 ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
-                : execute(transaction, bill, new Brake(own));
+                : execute(transaction, bill, own);
     }
 
-    private Optional<AccountValidator.Violation> execute(EncodedTransaction transaction, Bill bill, Brake brake) {
+    private Optional<AccountValidator.Violation> execute(EncodedTransaction transaction, Bill bill, BrakeLimits brakeLimits) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
         ContractCallContext call =
                 new ContractCallContext(contracts, transaction.id(), body, parent, timestamp, own, meter, keys);
-        Outcome outcome = outcome(transaction.transaction(), call, meter, brake);
+        Optional<Contract<?>> contract = contracts.find(body.contract());
+        boolean needsBrake = contract.isPresent() && !BuiltInContracts.runsOnlyOwnCode(contract.get());
+        Optional<Brake> brake = needsBrake ? Optional.of(new Brake(brakeLimits)) : Optional.empty();
+        Outcome outcome = contract.isEmpty()
+                ? new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT)
+                : outcome(contract.get(), transaction.transaction(), call, meter, brake);
         Throwable error = call.error();
         if (error != null) {
             keys = new StateKeys.Hasher(); // it may have come in the middle of a hash
             logFailure(body, transaction.id(), error);
             return Optional.of(new AccountValidator.Violation.ContractError(
                     "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node",
-                    brake.stop().isPresent()));
+                    brake.flatMap(Brake::stop).isPresent()));
         }
         long growth = 0;
         if (outcome instanceof Outcome.Succeeded && !bill.quotas().isEmpty()) {
@@ -180,7 +185,7 @@ public final class Execution {
             block.merge(own);
         }
         changedBytes += written;
-        steps += brake.steps();
+        steps += brake.isPresent() ? brake.get().steps() : 0;
         List<ContractEvent> events = succeeded ? call.events() : List.of();
         Receipt receipt = new Receipt(transaction.id(), height, receipts.size(), outcome, meter.used(), events);
         receipts.add(receipt);
@@ -257,13 +262,9 @@ public final class Execution {
         return size;
     }
 
-    private Outcome outcome(SignedTransaction signed, ContractCallContext call, ResourceMeter meter, Brake brake) {
+    private Outcome outcome(Contract<?> contract, SignedTransaction signed, ContractCallContext call, ResourceMeter meter, Optional<Brake> brake) {
         Transaction body = signed.body();
         lastThrown = null;
-        Optional<Contract<?>> contract = contracts.find(body.contract());
-        if (contract.isEmpty()) {
-            return new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT);
-        }
         Outcome outcome;
         try {
             meter.call(body.call().size());
@@ -273,9 +274,9 @@ public final class Execution {
                 }
             }
             outcome = new Outcome.Succeeded(
-                    BuiltInContracts.runsOnlyOwnCode(contract.get())
-                            ? ContractSet.run(contract.get(), body.call(), call)
-                            : brake.run(() -> ContractSet.run(contract.get(), body.call(), call)));
+                    brake.isEmpty()
+                            ? ContractSet.run(contract, body.call(), call)
+                            : brake.get().run(() -> ContractSet.run(contract, body.call(), call)));
         } catch (ContractRevert rejection) {
             lastThrown = rejection;
             outcome = reverted(body.contract(), rejection);

@@ -1,0 +1,158 @@
+package org.tallystick.internal.block;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.block.BlockValidator.Verdict;
+import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.codec.BlockCodec;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.AccountValidator.Violation;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Transaction;
+import org.tallystick.samples.Hazards;
+import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.node.SoloLedger;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/** A leader allows half of what voters allow, and a certified block runs whatever a node counts. */
+class BlockBrakeTest {
+    private static final long STEPS_OF_A_ROUND = 13;
+    private static final Hazards HAZARDS = new Hazards();
+    private static final Genesis GENESIS = new SoloLedger().code(CodePackager.of(HAZARDS)).genesis();
+    private static final Hash CHAIN = GenesisCodec.chainId(GENESIS);
+    private static final LedgerStore STORE = new InMemoryStorage().open(CHAIN, 1);
+    private static final BlockState PARENT = FinalChain.open(STORE, GENESIS).head();
+    private static final long TIME = PARENT.header().timestamp() + 1;
+    private static final CarriedContracts CONTRACTS = new CarriedContracts(
+            GENESIS,
+            List.of(new TokenContract()),
+            new LoadedVersions(GENESIS, (name, version, code, approvers) -> false, LoadedCode::load),
+            new MockVerifier());
+
+    @AfterAll
+    static void close() {
+        STORE.close();
+    }
+
+    /** Calls of different senders, each of which takes a part of the steps that voters allow. */
+    private static List<EncodedTransaction> calls(int count, double part) {
+        long rounds = (long) (part * (double) BrakeLimits.VOTER.steps()) / STEPS_OF_A_ROUND;
+        return IntStream.range(0, count)
+                .mapToObj(MockSigner::numbered)
+                .map(signer -> TransactionCodec.sign(
+                        Transaction.builder(CHAIN, AccountCodec.idOf(signer.publicKey()))
+                                .place(0, 0)
+                                .validUntil(Instant.ofEpochMilli(TIME))
+                                .call(HAZARDS.id(), HAZARDS.codec().encode(new Hazards.Spin(rounds)))
+                                .build(),
+                        List.of(signer)))
+                .map(EncodedTransaction::of)
+                .toList();
+    }
+
+    private static Execution execution(BrakeLimits limits) {
+        return new Execution(CONTRACTS.executing(PARENT), PARENT, TIME, limits);
+    }
+
+    /** What a node says to the block of a leader that has no brake. */
+    private static Verdict verdictOn(List<EncodedTransaction> calls, boolean certified) {
+        Execution unbraked = execution(BrakeLimits.NONE);
+        calls.forEach(call -> assertThat(unbraked.add(call)).isEmpty());
+        BlockState.Executed executed = unbraked.finish();
+        BlockHeader header = new BlockHeader(
+                CHAIN,
+                1,
+                PARENT.hash(),
+                TIME,
+                GENESIS.validators().get(0).key(),
+                calls.size(),
+                BlockCodec.transactionRoot(calls),
+                executed.receipts().root(),
+                executed.tree().root(),
+                PARENT.history().root(),
+                PARENT.header().nextConfigHash(),
+                PARENT.configHashOf(executed.epochInfo()),
+                Bytes.EMPTY);
+        ProposedBlock block = new ProposedBlock(header, HeaderCodec.hash(header), BlockCodec.encodeBody(calls));
+        return new BlockValidator(CHAIN, CONTRACTS, null).execute(block, PARENT, calls, certified);
+    }
+
+    @Test
+    void votersAcceptACallThatTheyWouldLeaveOutThemselves() {
+        List<EncodedTransaction> call = calls(1, 0.75);
+
+        assertThat(execution(BrakeLimits.LEADER).add(call.get(0))).containsInstanceOf(Violation.ContractError.class);
+        assertThat(verdictOn(call, false)).isInstanceOf(Verdict.Good.class);
+    }
+
+    @Test
+    void votersRefuseACallAboveTheLimitUnlessAQuorumHasExecutedIt() {
+        List<EncodedTransaction> call = calls(1, 1.25);
+
+        assertThat(verdictOn(call, false)).isInstanceOf(Verdict.ContractError.class);
+        assertThat(verdictOn(call, true)).isInstanceOf(Verdict.Good.class);
+    }
+
+    @Test
+    void manyCallsBelowTheLimitFillABlock() {
+        List<EncodedTransaction> calls = calls(10, 0.45);
+        Execution leader = execution(BrakeLimits.LEADER);
+
+        Optional<Violation> first = calls.stream().flatMap(call -> leader.add(call).stream()).findFirst();
+
+        assertThat(first).containsInstanceOf(Violation.BlockFull.class);
+        assertThat(leader.stepsUsed()).isLessThan(2 * BrakeLimits.VOTER.steps());
+        assertThat(verdictOn(calls.subList(0, leader.size()), false)).isInstanceOf(Verdict.Good.class);
+        assertThat(verdictOn(calls, false)).isInstanceOf(Verdict.Bad.class);
+        assertThat(verdictOn(calls, true)).isInstanceOf(Verdict.Good.class);
+    }
+
+    @Test
+    void stepsAreNoPartOfAReceipt() {
+        Execution light = execution(BrakeLimits.LEADER);
+        Execution heavy = execution(BrakeLimits.LEADER);
+
+        assertThat(light.add(calls(1, 0).get(0))).isEmpty();
+        assertThat(heavy.add(calls(1, 0.1).get(0))).isEmpty();
+
+        assertThat(heavy.unitsUsed()).isEqualTo(light.unitsUsed());
+    }
+
+    @Test
+    void aProbationEndsAfterItsTimeThoughMoreCallsAreStopped() {
+        Probation probation = new Probation();
+        AccountId sender = new AccountId(Hash.ZERO);
+        long end = Probation.LENGTH.toNanos();
+
+        probation.begin(sender, 0);
+        probation.begin(sender, end - 1);
+
+        assertThat(probation.holds(sender, end - 1)).isTrue();
+        assertThat(probation.holds(sender, end)).isFalse();
+    }
+}

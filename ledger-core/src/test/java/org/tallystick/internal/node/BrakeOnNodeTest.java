@@ -1,0 +1,106 @@
+package org.tallystick.internal.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.ProofResult;
+import org.tallystick.api.QueryResult;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Transaction;
+import org.tallystick.samples.Hazards;
+import org.tallystick.samples.Hazards.Hazard;
+import org.tallystick.testkit.MockSigner;
+
+/** Each way into a contract ends at the brake with an answer, and the node goes on. Each test has a sender of its own. */
+@Timeout(60)
+class BrakeOnNodeTest {
+    private static final Hazards HAZARDS = new Hazards();
+    private static final FeeLedger NODE = new FeeLedger();
+    private static final String STOP = "a stop by the brake";
+    private static Ledger ledger;
+
+    @BeforeAll
+    static void open() {
+        NODE.solo.code(LedgerGovernance.codeOf(HAZARDS));
+        ledger = NODE.open(NODE.policy(HAZARDS));
+    }
+
+    @AfterAll
+    static void close() {
+        NODE.close();
+    }
+
+    private static SubmitResult submit(int sender, Call<?> call) {
+        MockSigner signer = MockSigner.numbered(sender);
+        Transaction body = Transaction.builder(ledger.chainId(), FeeLedger.id(signer))
+                .place(0, 0)
+                .validUntil(Instant.now().plusSeconds(600))
+                .call(HAZARDS.id(), HAZARDS.codec().encode(call))
+                .build();
+        return ledger.submit(TransactionCodec.sign(body, List.of(signer))).join();
+    }
+
+    private static void assertLeftOut(SubmitResult result, String... reasons) {
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        SubmitResult.Indeterminate.class,
+                        told -> assertThat(told.reason()).contains(reasons));
+    }
+
+    @Test
+    void aCallThatLoopsIsLeftOutAndItsSenderMakesOnlyOrdinaryCallsForAWhile() {
+        Call<?> heavy = new Hazards.Spin(500_000);
+
+        assertLeftOut(submit(11, new Hazards.Run(Hazard.LOOP)), STOP, "20,000,000 steps", "Hazards.java:");
+        assertLeftOut(submit(11, heavy), "400,000 steps", "low for a minute");
+
+        assertThat(submit(11, new Hazards.Spin(1_000)).receiptOrThrow().succeeded()).isTrue();
+        assertThat(submit(12, heavy).receiptOrThrow().succeeded()).isTrue();
+    }
+
+    @Test
+    void aCallThatTakesLongToDecodeIsRejectedOnAdmission() {
+        assertThat(submit(13, new Hazards.Slow(500_000)))
+                .isInstanceOfSatisfying(
+                        SubmitResult.Rejected.class,
+                        rejected -> assertThat(rejected.rejection().message()).contains(STOP));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOOP_WITH_FINALLY_THAT_RETURNS", "RECURSION", "HUGE_ARRAY"})
+    void aQueryAProofAndAPreviewEndWithTheReason(Hazard hazard) {
+        Bytes query = HAZARDS.codec().encode(new Hazards.Ask(hazard));
+        LedgerGovernance governance = ledger.governance();
+
+        assertThat(ledger.state().query(HAZARDS.id(), query).join())
+                .isInstanceOfSatisfying(QueryResult.Reverted.class, reverted -> {
+                    assertThat(reverted.code()).isEqualTo("out-of-resources");
+                    assertThat(reverted.message()).contains(STOP);
+                });
+        assertThat(ledger.prove(ProofRequest.answer(HAZARDS.id(), query)).join())
+                .isInstanceOfSatisfying(
+                        ProofResult.Unknown.class,
+                        unknown -> assertThat(unknown.message()).contains(STOP));
+        assertThat(governance
+                        .preview(governance.proposal(new Hazards.Run(hazard)), Locale.ENGLISH)
+                        .join()
+                        .obstacle())
+                .get()
+                .asString()
+                .contains(STOP);
+    }
+}
