@@ -80,7 +80,8 @@ public class VoucherBenchmark {
         Random random = new Random(4);
         for (int i = 0; i < BLOCK; i++) {
             CanonicalWriter pay = call("Pay").hash(account(ISSUER)).hash(account(random.nextInt(SHOPS)));
-            block.add(accounts.unsigned(random.nextInt(HOLDERS), VOUCHER, pay.u64(1).toBytes()));
+            block.add(accounts.unsigned(
+                    random.nextInt(HOLDERS), VOUCHER, pay.u64(1).toBytes()));
         }
         if (!ledger.execute(loaded, block).receipts().receipts().stream().allMatch(Receipt::succeeded)) {
             throw new IllegalStateException("the payments do not succeed; has " + SOURCE + " changed?");
@@ -93,11 +94,20 @@ public class VoucherBenchmark {
             root = root.getParent();
         }
         classes = new TemporaryDirectory();
-        String[] arguments = {"-g", "-proc:none", "--release", "17", "-d", classes.path().toString(), root.resolve(SOURCE).toString()};
+        String[] arguments = {
+            "-g",
+            "-proc:none",
+            "--release",
+            "17",
+            "-d",
+            classes.path().toString(),
+            root.resolve(SOURCE).toString()
+        };
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments) != 0) {
             throw new IllegalStateException(SOURCE + " cannot be compiled; run this inside the repository");
         }
-        host = new URLClassLoader(new URL[] {classes.path().toUri().toURL()}, getClass().getClassLoader());
+        host = new URLClassLoader(
+                new URL[] {classes.path().toUri().toURL()}, getClass().getClassLoader());
         return (Contract<?>) host.loadClass(CLASS).getConstructor().newInstance();
     }
 
@@ -109,7 +119,9 @@ public class VoucherBenchmark {
         for (int holder = 0; holder < HOLDERS; holder++) {
             calls.add(call("Issue").hash(account(holder)).u64(1_000_000));
         }
-        return calls.stream().map(call -> accounts.unsigned(ISSUER, VOUCHER, call.toBytes())).toList();
+        return calls.stream()
+                .map(call -> accounts.unsigned(ISSUER, VOUCHER, call.toBytes()))
+                .toList();
     }
 
     private static CanonicalWriter call(String name) {

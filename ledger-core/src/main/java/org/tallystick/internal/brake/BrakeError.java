@@ -6,7 +6,7 @@ package org.tallystick.internal.brake;
  */
 public final class BrakeError extends Error {
     /** How the name of a class loader of contracts begins. */
-    public static final String LOADER_PREFIX = "contract ";
+    public static final String LOADER_PREFIX = "contract-";
 
     private static final long serialVersionUID = 1L;
 

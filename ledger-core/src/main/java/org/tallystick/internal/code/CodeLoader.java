@@ -19,7 +19,7 @@ final class CodeLoader extends ClassLoader {
 
     /** Instruments code that has passed the check, or throws {@link InvalidCodeException}. */
     CodeLoader(ContractCode code) {
-        super(BrakeError.LOADER_PREFIX + code.id() + " " + code.version(), CodeLoader.class.getClassLoader());
+        super(BrakeError.LOADER_PREFIX + code.id() + "-v" + code.version(), CodeLoader.class.getClassLoader());
         this.code = code;
         Members members = new Members(code);
         code.classes()

@@ -39,6 +39,9 @@ public final class ContractJar {
     /** The most entries in one pass. */
     static final int MAX_ENTRIES = 200_000;
 
+    /** Each takes a pass over the nested libraries. */
+    private static final int MAX_LIBRARY_PACKAGES = 16;
+
     private static final int MAX_ENTRY_NAME = 1_000;
     private static final Pattern CLASS_ENTRY =
             Pattern.compile("(?:BOOT-INF/classes/)?(META-INF/versions/\\d+/)?([^.]+)\\.class");
@@ -50,6 +53,8 @@ public final class ContractJar {
     private final Set<String> searchedPackages = new HashSet<>();
     private final Set<String> versioned = new HashSet<>();
     private final Set<String> oversized = new HashSet<>();
+    private final Map<String, List<String>> parents = new HashMap<>();
+    private boolean hasLibraries;
     private long classBytes;
     private List<String> contracts;
 
@@ -98,7 +103,11 @@ public final class ContractJar {
 
     /** Looks in the jar, then in its nested libraries, then among the contracts that Tallystick offers for reuse. */
     Optional<Bytes> find(String name) {
-        if (!classes.containsKey(name) && searchedPackages.add(packageOf(name))) {
+        if (hasLibraries && !classes.containsKey(name) && searchedPackages.add(packageOf(name))) {
+            if (searchedPackages.size() > MAX_LIBRARY_PACKAGES) {
+                throw invalid("a contract needs more than " + MAX_LIBRARY_PACKAGES
+                        + " packages of its libraries, such as that of " + name);
+            }
             new Pass(Optional.of(packageOf(name))).run();
         }
         if (oversized.contains(name)) {
@@ -125,13 +134,13 @@ public final class ContractJar {
             if (type.equals(Contract.class.getName()) || type.equals(RecordContract.class.getName())) {
                 return ClassReferences.of(name, classes.get(name)).isConcrete();
             } else if (seen.add(type) && classes.containsKey(type)) {
-                unread.addAll(parents(classes.get(type)));
+                unread.addAll(parents.computeIfAbsent(type, known -> parentsIn(classes.get(known))));
             }
         }
         return false;
     }
 
-    private static List<String> parents(Bytes classFile) {
+    private static List<String> parentsIn(Bytes classFile) {
         try {
             byte[] bytes = classFile.toArray();
             bytes[6] = 0; // ASM refuses versions that it does not know, but reads this much of all
@@ -162,9 +171,11 @@ public final class ContractJar {
         void run() {
             try (ZipInputStream zip = new Counted(new ByteArrayInputStream(jar.toArray()))) {
                 for (ZipEntry entry = next(zip); entry != null; entry = next(zip)) {
+                    boolean isLibrary = LIBRARY_ENTRY.matcher(entry.getName()).matches();
+                    hasLibraries |= isLibrary;
                     if (libraryPackage.isEmpty()) {
                         keep(entry, zip, classes);
-                    } else if (LIBRARY_ENTRY.matcher(entry.getName()).matches()) {
+                    } else if (isLibrary) {
                         readLibrary(zip);
                     }
                 }

@@ -147,7 +147,8 @@ public final class Execution {
                 : execute(transaction, bill, own);
     }
 
-    private Optional<AccountValidator.Violation> execute(EncodedTransaction transaction, Bill bill, BrakeLimits brakeLimits) {
+    private Optional<AccountValidator.Violation> execute(
+            EncodedTransaction transaction, Bill bill, BrakeLimits brakeLimits) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
@@ -262,7 +263,12 @@ public final class Execution {
         return size;
     }
 
-    private Outcome outcome(Contract<?> contract, SignedTransaction signed, ContractCallContext call, ResourceMeter meter, Optional<Brake> brake) {
+    private Outcome outcome(
+            Contract<?> contract,
+            SignedTransaction signed,
+            ContractCallContext call,
+            ResourceMeter meter,
+            Optional<Brake> brake) {
         Transaction body = signed.body();
         lastThrown = null;
         Outcome outcome;

@@ -43,7 +43,8 @@ import org.tallystick.testkit.store.InMemoryStorage;
 class BlockBrakeTest {
     private static final long STEPS_OF_A_ROUND = 13;
     private static final Hazards HAZARDS = new Hazards();
-    private static final Genesis GENESIS = new SoloLedger().code(CodePackager.of(HAZARDS)).genesis();
+    private static final Genesis GENESIS =
+            new SoloLedger().code(CodePackager.of(HAZARDS)).genesis();
     private static final Hash CHAIN = GenesisCodec.chainId(GENESIS);
     private static final LedgerStore STORE = new InMemoryStorage().open(CHAIN, 1);
     private static final BlockState PARENT = FinalChain.open(STORE, GENESIS).head();
@@ -123,7 +124,8 @@ class BlockBrakeTest {
         List<EncodedTransaction> calls = calls(10, 0.45);
         Execution leader = execution(BrakeLimits.LEADER);
 
-        Optional<Violation> first = calls.stream().flatMap(call -> leader.add(call).stream()).findFirst();
+        Optional<Violation> first =
+                calls.stream().flatMap(call -> leader.add(call).stream()).findFirst();
 
         assertThat(first).containsInstanceOf(Violation.BlockFull.class);
         assertThat(leader.stepsUsed()).isLessThan(2 * BrakeLimits.VOTER.steps());

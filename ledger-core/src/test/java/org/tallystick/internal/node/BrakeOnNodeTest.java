@@ -37,6 +37,7 @@ class BrakeOnNodeTest {
     static void open() {
         NODE.solo.code(LedgerGovernance.codeOf(HAZARDS));
         ledger = NODE.open(NODE.policy(HAZARDS));
+        NODE.call(FeeLedger.STRANGER, new Hazards.Spin(1)); // a proof needs a block
     }
 
     @AfterAll
@@ -68,7 +69,8 @@ class BrakeOnNodeTest {
         assertLeftOut(submit(11, new Hazards.Run(Hazard.LOOP)), STOP, "20,000,000 steps", "Hazards.java:");
         assertLeftOut(submit(11, heavy), "400,000 steps", "low for a minute");
 
-        assertThat(submit(11, new Hazards.Spin(1_000)).receiptOrThrow().succeeded()).isTrue();
+        assertThat(submit(11, new Hazards.Spin(1_000)).receiptOrThrow().succeeded())
+                .isTrue();
         assertThat(submit(12, heavy).receiptOrThrow().succeeded()).isTrue();
     }
 

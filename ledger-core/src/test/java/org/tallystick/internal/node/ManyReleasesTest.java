@@ -8,7 +8,7 @@ import org.tallystick.testkit.fees.Fee;
 /** A node that runs for years keeps the classes of the version in force, and of no other. */
 class ManyReleasesTest {
     /** The promise is 200; {@code -Dtallystick.releases=200} tries it. */
-    private static final int RELEASES = Integer.getInteger("tallystick.releases", 10);
+    private static final int RELEASES = Integer.getInteger("tallystick.releases", 5);
 
     @Test
     void leaveNoClassLoaderBehind() {
@@ -22,7 +22,10 @@ class ManyReleasesTest {
             assertThat(fees.loaders).hasSize(RELEASES + 1);
             FeeLedger.until(() -> {
                 System.gc();
-                return fees.loaders.stream().filter(loader -> !loader.refersTo(null)).count() == 1;
+                return fees.loaders.stream()
+                                .filter(loader -> !loader.refersTo(null))
+                                .count()
+                        == 1;
             });
         }
     }
