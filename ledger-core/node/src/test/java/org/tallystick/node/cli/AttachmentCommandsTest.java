@@ -1,5 +1,7 @@
 package org.tallystick.node.cli;
 
+import java.util.concurrent.FutureTask;
+import java.nio.channels.ServerSocketChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,16 +55,26 @@ class AttachmentCommandsTest {
         }
     }
 
-    private String run(String commandLine, Exit expected) {
+    /** Sends a command line through the node's socket. */
+    private String run(String commandLine, Exit expected) throws Exception {
         StringWriter output = new StringWriter();
-        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.of(node))
-                .execute(commandLine.split(" "));
-        assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
+        FutureTask<Void> serving;
+        try (ServerSocketChannel socket = ControlSocket.listen(node.settings())) {
+            serving = new FutureTask<>(() -> {
+                ControlSocket.serve(socket, node);
+                return null;
+            });
+            new Thread(serving).start();
+            int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, Optional.empty())
+                    .execute(("-d . " + commandLine).split(" "));
+            assertThat(code).as("%s", output).isEqualTo(expected.ordinal());
+        }
+        serving.get();
         return output.toString().strip();
     }
 
     @Test
-    void aCallDepositsItsPersonalRecordsOnlyIfAllOfItFits() throws IOException {
+    void aCallDepositsItsPersonalRecordsOnlyIfAllOfItFits() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(directory.resolve("cluster"))
                 .validators(1)
                 .names("town")
@@ -80,7 +92,8 @@ class AttachmentCommandsTest {
             settings.createKeys();
             node = new RunningNode(ledger, settings);
             Files.writeString(directory.resolve("scan.pdf"), "%PDF");
-            String claim = "call costs Claim bill.child=Saartje bill.scan=scan.pdf ";
+            Files.writeString(directory.resolve("fields"), "bill.child=Saartje\nbill.scan=scan.pdf\n");
+            String claim = "call costs Claim @fields ";
 
             assertThat(run("call costs", Exit.USAGE)).contains("bill.child=TEXT [bill.age=INT] bill.scan=FILE");
             for (String mistake : List.of("amount=much", "amount=5 bill.age=Saartje", "amount=5 Saartje")) {
