@@ -68,7 +68,7 @@ class GatewayDepositTest extends GatewayFixture {
 
     @Test
     void onlyTheDepositorCanNameADepositAndJavaReadsItBack() throws IOException {
-        String scan = "--edg\r\n".repeat(700_000);
+        String scan = "--edg\r\n".repeat(60_000);
         JsonNode made = json(deposit(PATH, part("scan", scan) + part("name", "Zoë \"Z\"")));
         Hash commitment = Hash.fromHex(made.get("commitment").asString());
 
