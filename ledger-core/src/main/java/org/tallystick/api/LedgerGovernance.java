@@ -83,7 +83,7 @@ public interface LedgerGovernance {
      * again: an upload goes on where it ended. Otherwise as {@link #upload}.
      *
      * @param code one version each of one or more contracts; nothing is uploaded unless all pass the check
-     * @param further calls of the same proposal; they run when it is decided, before the new versions are in force
+     * @param further calls that stand first in the same proposal; they run before the new versions are in force
      */
     CompletableFuture<OpenedRelease> release(AccountClient governor, List<ContractCode> code, Call<?>... further);
 

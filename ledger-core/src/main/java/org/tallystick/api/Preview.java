@@ -44,7 +44,7 @@ public record Preview(
      * {@linkplain LedgerGovernance#compare compare} the code with your own build.
      *
      * @param release with the hash of the code
-     * @param difference of its schema from the one in force, in words
+     * @param difference of its schema from the one in force, in words; then its settings, if it has any
      * @param problems why the release would revert, or this node would not load the code
      */
     public record CodeReview(Release release, List<String> difference, List<String> problems) {

@@ -8,7 +8,6 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
-import org.tallystick.model.Hash;
 
 /** Reads the {@linkplain ContractCode#encode encoding} of a version's code. It is not compressed, so its size bounds the memory that reading it takes. */
 public final class ContractCodeCodec {
@@ -16,16 +15,6 @@ public final class ContractCodeCodec {
     private static final int MAX_ID = 64;
 
     private ContractCodeCodec() {}
-
-    /** {@link ContractCode#hash}. */
-    public static Hash hash(ContractCode code) {
-        return code.hash();
-    }
-
-    /** {@link ContractCode#encode}. */
-    public static Bytes encode(ContractCode code) {
-        return code.encode();
-    }
 
     /** Decodes code that fills the input exactly. */
     public static ContractCode decode(Bytes encoded) throws MalformedException {

@@ -235,16 +235,28 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         }
         List<Release> releases = code.stream().map(Release::of).toList();
         Call<?>[] calls =
-                Stream.<Call<?>>concat(releases.stream(), Stream.of(further)).toArray(Call<?>[]::new);
+                Stream.<Call<?>>concat(Stream.of(further), releases.stream()).toArray(Call<?>[]::new);
         proposal(calls); // so that calls which do not fit are refused before anything is uploaded
         CompletableFuture<Void> uploaded = CompletableFuture.allOf(
                 code.stream().map(this::requireReleasable).toArray(CompletableFuture<?>[]::new));
+        uploaded = uploaded.thenCompose(checked -> requireNoneComing(releases, List.of(further)));
         for (ContractCode next : code) {
             uploaded = uploaded.thenCompose(before -> new CodeUploader(this, governor, next).upload());
         }
         return uploaded.thenApply(all -> proposal(calls))
                 .thenCompose(proposal -> governor.call(new GovernanceContract.Propose(proposal))
                         .thenApply(result -> new OpenedRelease(result.resultOrThrow(), proposal, releases)));
+    }
+
+    private CompletableFuture<Void> requireNoneComing(List<Release> releases, List<Call<?>> further) {
+        return query(new RegistryContract.AllVersions()).thenAccept(versions -> releases.stream()
+                .filter(release -> !further.contains(new RegistryContract.CancelRelease(release.name())))
+                .flatMap(release -> versions.next(release.name()).stream())
+                .findFirst()
+                .ifPresent(coming -> {
+                    throw new IllegalArgumentException("version " + coming.version() + " of " + coming.name()
+                            + " is coming; wait for it, or cancel it with a further call CancelRelease");
+                }));
     }
 
     @Override

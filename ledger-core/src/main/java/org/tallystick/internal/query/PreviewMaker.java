@@ -32,7 +32,7 @@ import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.storage.StorageException;
 
 /** Runs the calls of a proposal without effect, and describes them with the schemas of their contracts. May block. */
-record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
+record PreviewMaker(ContractSet contracts, ReleaseReview review, ChainView view, Locale reader) {
     Preview make(Proposal proposal, Instant time) {
         List<ValueChange> changes = new ArrayList<>();
         Optional<MembershipPreview> validators = Optional.empty();
@@ -65,7 +65,6 @@ record PreviewMaker(ContractSet contracts, ChainView view, Locale reader) {
     }
 
     private List<Preview.CodeReview> releases(Proposal proposal) {
-        ReleaseReview review = new ReleaseReview(view.head().versions(), view::state);
         return proposal.calls().stream()
                 .flatMap(call -> RegistryState.release(call).stream())
                 .filter(release -> release.code().isPresent())

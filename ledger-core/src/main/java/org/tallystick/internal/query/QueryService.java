@@ -135,7 +135,7 @@ public final class QueryService {
     public CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader) {
         return read(ofContracts, () -> {
             try (ChainView view = chain.view()) {
-                return new ReleaseReview(view.head().versions(), view::state).of(code, reader);
+                return new ReleaseReview(contracts, view.head().versions(), view::state).of(code, reader);
             }
         });
     }
@@ -183,7 +183,8 @@ public final class QueryService {
     public CompletableFuture<Preview> preview(Proposal proposal, Instant time, Locale reader) {
         return read(ofContracts, () -> {
             try (ChainView view = chain.view()) {
-                return new PreviewMaker(contracts.reading(view.head()), view, reader).make(proposal, time);
+                ReleaseReview review = new ReleaseReview(contracts, view.head().versions(), view::state);
+ return new PreviewMaker(contracts.reading(view.head()), review, view, reader).make(proposal, time);
             }
         });
     }

@@ -50,6 +50,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.proof.Claim;
 import org.tallystick.testkit.fees.Fee;
 import org.tallystick.testkit.fees.LimitedFee;
+import org.tallystick.testkit.fees.Neighbours;
 import org.tallystick.testkit.sim.SimContracts;
 
 /** How code gets on the ledger and leaves it, and what a governor cannot do to it. */
@@ -226,6 +227,36 @@ class CodeUploadTest {
         Preview preview =
                 ledger.governance().preview(opened.proposal(), Locale.ENGLISH).join();
         assertThat(preview.releases()).map(Preview.CodeReview::release).isEqualTo(opened.releases());
+    }
+
+    @Test
+    void aComingVersionIsReplacedOnlyTogetherWithItsCancellation() {
+        Ledger ledger = fees.open();
+        LedgerGovernance governance = ledger.governance();
+        fees.decide(OWN, SECOND, fees.upload(OWN, second).from(1_000));
+        assertThatThrownBy(governance.release(ledger.account(OWN), fee(2, 6))::join).hasMessageContaining("version 2 of fee is coming");
+
+        var opened = governance.release(ledger.account(OWN), fee(2, 6), new RegistryContract.CancelRelease("fee")).join();
+
+        assertThat(governance.preview(opened.proposal(), Locale.ENGLISH).join().toString()).contains("percent=6").doesNotContain("WOULD");
+    }
+
+    @Test
+    void aReleaseMustLeaveTheQueriesThatOtherContractsAskWithTheirContract() {
+        fees.solo.code(LedgerGovernance.codeOf(new Neighbours.Asking()));
+        LedgerGovernance governance = fees.open().governance();
+        ContractCode namesake = LedgerGovernance.codeOf(new Neighbours.Namesake());
+
+        assertThat(governance.review(second, Locale.ENGLISH).join().problems()).isEmpty();
+        assertThat(governance.review(namesake, Locale.ENGLISH).join().problems())
+                .singleElement()
+                .asString()
+                .contains("asking asks fee with the class " + Fee.Total.class.getName());
+    }
+
+    @Test
+    void codeCannotTakeARecordOfABuiltInContract() {
+        assertThatThrownBy(() -> LedgerGovernance.codeOf(new Neighbours.Borrowing())).hasMessageContaining("AllVersions of the library");
     }
 
     @Test

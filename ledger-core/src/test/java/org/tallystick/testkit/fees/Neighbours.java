@@ -1,0 +1,39 @@
+package org.tallystick.testkit.fees;
+
+import java.util.List;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Versions;
+
+/** Contracts that use the records of others. */
+public final class Neighbours {
+    private Neighbours() {}
+
+    /** Asks {@link Fee}. */
+    public static final class Asking extends RecordContract {
+        /** The total of the fees. */
+        public record Fees() implements Query<Long> {}
+
+        public Asking() {
+            super("asking", 1);
+            query(Fees.class, (fees, state) -> state.query(new Fee.Total()));
+        }
+    }
+
+    /** Answers a query of {@link Fee} too. */
+    public static final class Namesake extends RecordContract {
+        public Namesake() {
+            super("namesake", 1);
+            query(Fee.Total.class, (total, state) -> 0L);
+        }
+    }
+
+    /** Answers a query of a built-in contract. */
+    public static final class Borrowing extends RecordContract {
+        public Borrowing() {
+            super("borrowing", 1);
+            query(RegistryContract.AllVersions.class, (all, state) -> new Versions(List.of(), List.of(), List.of()));
+        }
+    }
+}
