@@ -157,7 +157,7 @@ class CodeConsentTest {
     }
 
     @Test
-    void aNodeWithoutConsentStopsAnswersReadsAndResumesWithoutARestart() {
+    void aNodeWithoutConsentStopsAnswersReadsAndResumesWithoutARestart() throws Exception {
         Ledger running = fees.open();
         sell();
         Release release = fees.outvote(second);
@@ -170,7 +170,8 @@ class CodeConsentTest {
         assertThat(ledger.query(new Fee.Total()).join()).isEqualTo(1);
         assertThat(fees.loaded).containsOnly(ofGenesis);
 
-        ledger.governance().acceptCode(second.hash()).join();
+        Hash hash = second.hash();
+        ledger.governance().acceptCode(hash).get();
         assertThat(sell()).isEqualTo(5);
     }
 

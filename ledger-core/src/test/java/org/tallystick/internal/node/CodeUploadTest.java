@@ -8,10 +8,10 @@ import static org.tallystick.internal.node.FeeLedger.SECOND;
 import static org.tallystick.internal.node.FeeLedger.STRANGER;
 import static org.tallystick.internal.node.FeeLedger.THIRD;
 import static org.tallystick.internal.node.FeeLedger.code;
+import static org.tallystick.internal.node.FeeLedger.fee;
 import static org.tallystick.internal.node.FeeLedger.id;
 import static org.tallystick.internal.node.FeeLedger.until;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -260,7 +260,7 @@ class CodeUploadTest {
     }
 
     @Test
-    void aJarIsReleasedAndComparedWithAnOwnBuild(@TempDir Path directory) throws IOException {
+    void aJarIsReleasedAndComparedWithAnOwnBuild(@TempDir Path directory) throws Exception {
         Ledger ledger = fees.open();
         ContractCode limited = LedgerGovernance.codeOf(new LimitedFee());
         Path jar = directory.resolve("fee.jar");
@@ -274,7 +274,10 @@ class CodeUploadTest {
         var opened = ledger.governance().release(ledger.account(OWN), jar).join();
 
         assertThat(opened.releases()).containsExactly(Release.of(limited));
-        assertThat(ledger.governance().compare(limited.hash(), limited).join()).isEmpty();
+        Hash hash = limited.hash();
+        ContractCode own = LedgerGovernance.codeOf(new LimitedFee());
+        List<String> differences = ledger.governance().compare(hash, own).get();
+        assertThat(differences).isEmpty();
         assertThat(ledger.governance().compare(limited.hash(), second).join())
                 .contains("the settings differ", "class " + LimitedFee.class.getName() + " is not in your build");
     }

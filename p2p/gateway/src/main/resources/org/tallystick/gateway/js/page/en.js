@@ -73,7 +73,7 @@ export const EN = {
   'health.StorageUnavailable': 'The disk is full or failing. Free some space.',
   'health.OutOfMemory': 'The node ran out of memory and starts again.',
   'health.ConsensusDelayed': 'The validators do not agree in time. Check their clocks and load.',
-  'health.VersionNeeded': 'The node lacks a new version. Install it.',
+  'health.VersionNeeded': 'The node does not run a new version. Review its code, and accept it.',
 
   // Problems. Keys in capitals are the reasons of errors
   'problem.other': 'This did not work.',

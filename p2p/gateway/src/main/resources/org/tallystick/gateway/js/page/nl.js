@@ -74,7 +74,7 @@ export const NL = {
   'health.StorageUnavailable': 'De schijf is vol of kapot. Maak ruimte vrij.',
   'health.OutOfMemory': 'De node had te weinig geheugen en start opnieuw.',
   'health.ConsensusDelayed': 'De validators worden het niet op tijd eens. Controleer hun klok en belasting.',
-  'health.VersionNeeded': 'De node mist een nieuwe versie. Installeer die.',
+  'health.VersionNeeded': 'De node voert een nieuwe versie niet uit. Beoordeel de code en aanvaard die.',
 
   // Problems. Keys in capitals are the reasons of errors
   'problem.other': 'Dit is niet gelukt.',
