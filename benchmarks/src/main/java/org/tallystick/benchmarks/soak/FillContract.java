@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
 /** Makes many accounts at once: keys of 32 bytes with values of 40. A call is the first number and how many follow. */
 final class FillContract implements Contract<FillContract.Numbers> {
     static final ContractId ID = new ContractId("fill");
-    static final int VERSION = 1;
+    private static final int VERSION = 1;
 
     /** The most accounts of a call, by the resource limit. */
     static final int MAX_SIZE = 30_000;

@@ -24,7 +24,7 @@ final class SoakLedger {
                 .observers(observers)
                 .governors()
                 .builtInContracts(TokenContract.ID)
-                .genesis(genesis -> genesis.contract(FillContract.ID, FillContract.VERSION))
+                .genesis(genesis -> genesis.contract(new FillContract().ref()))
                 .found();
     }
 
@@ -37,7 +37,6 @@ final class SoakLedger {
     static LedgerBuilder configure(LedgerBuilder node, Path store) {
         return node.storage(
                         RocksDbStorage.at(store, RocksDbOptions.defaults().withWriteBufferBytes(WRITE_BUFFER_BYTES)))
-                .contract(new FillContract())
                 .signatures(SignatureProvider.PORTABLE);
     }
 

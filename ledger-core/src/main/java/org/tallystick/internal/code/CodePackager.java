@@ -56,6 +56,19 @@ public final class CodePackager {
         return code;
     }
 
+    /** Whether a contract has other class files or settings than some code. Checks and loads nothing, so it is quick. */
+    public static boolean isEdited(Contract<?> contract, ContractCode code) {
+        ClassSource source = ClassSource.of(contract.getClass().getClassLoader());
+        try {
+            return !contract.getClass().getName().equals(code.mainClass())
+                    || !LoadedCode.encodedSettings(contract).equals(code.settings())
+                    || code.classes().entrySet().stream()
+                            .anyMatch(entry -> !source.find(entry.getKey()).equals(Optional.of(entry.getValue())));
+        } catch (IllegalArgumentException unpackageable) {
+            return true;
+        }
+    }
+
     private static ContractCode pack(Contract<?> contract) {
         Class<?> type = contract.getClass();
         ContractCode draft = draft(type.getName(), ClassSource.of(type.getClassLoader()));

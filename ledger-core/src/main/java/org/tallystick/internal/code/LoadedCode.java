@@ -11,9 +11,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
-import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.Statement;
 import org.tallystick.internal.brake.Brake;
 import org.tallystick.internal.brake.BrakeError;
 import org.tallystick.internal.brake.BrakeLimits;
@@ -44,20 +42,9 @@ public final class LoadedCode {
             requireAsDeclared(code, describe(contract, code));
             if (contract instanceof RecordContract records) {
                 requireNone(code.mainClass(), UndeclaredWrites.in(code, records));
-                requireNone(code.mainClass(), borrowedRecords(records));
             }
             return contract;
         });
-    }
-
-    /** A call or query of the library belongs to a built-in contract; a second owner would stop every node that runs both. */
-    private static List<String> borrowedRecords(RecordContract contract) {
-        return contract.codec().types().stream()
-                .filter(type -> !(type.getClassLoader() instanceof CodeLoader))
-                .filter(type -> !Reason.class.isAssignableFrom(type) && !Statement.class.isAssignableFrom(type))
-                .map(type -> "it has a rule for " + type.getName() + " of the library; declare a record of its own")
-                .sorted()
-                .toList();
     }
 
     /**

@@ -249,14 +249,15 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     }
 
     private CompletableFuture<Void> requireNoneComing(List<Release> releases, List<Call<?>> further) {
-        return query(new RegistryContract.AllVersions()).thenAccept(versions -> releases.stream()
-                .filter(release -> !further.contains(new RegistryContract.CancelRelease(release.name())))
-                .flatMap(release -> versions.next(release.name()).stream())
-                .findFirst()
-                .ifPresent(coming -> {
-                    throw new IllegalArgumentException("version " + coming.version() + " of " + coming.name()
-                            + " is coming; wait for it, or cancel it with a further call CancelRelease");
-                }));
+        return query(new RegistryContract.AllVersions())
+                .thenAccept(versions -> releases.stream()
+                        .filter(release -> !further.contains(new RegistryContract.CancelRelease(release.name())))
+                        .flatMap(release -> versions.next(release.name()).stream())
+                        .findFirst()
+                        .ifPresent(coming -> {
+                            throw new IllegalArgumentException("version " + coming.version() + " of " + coming.name()
+                                    + " is coming; wait for it, or cancel it with a further call CancelRelease");
+                        }));
     }
 
     @Override

@@ -1,13 +1,18 @@
 package org.tallystick.internal.node;
 
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.MissingVersion;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
@@ -15,6 +20,8 @@ import org.tallystick.spi.storage.LedgerStore;
 
 /** What a supervisor keeps about contract code from one node to the next. Safe for use by several threads. */
 final class NodeCode {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCode.class);
+
     private final NodeConfig config;
     private final HostCopies hostCopies;
     private final OperatorConsent consent;
@@ -45,8 +52,25 @@ final class NodeCode {
             throw new LedgerException("the code of " + missing.get().name() + " in the genesis cannot be loaded: "
                     + missing.get().problem().orElse(""));
         }
-        consent.warnOfEditedCopies((hasRegistry ? head.versions() : Versions.of(genesis)).inForce());
+        for (Contract<?> copy : config.code().hostCopies()) {
+            contracts
+                    .reading(head)
+                    .find(copy.id())
+                    .flatMap(LoadedCode::codeOf)
+                    .ifPresent(code -> warnIfEdited(copy, code));
+        }
         return contracts;
+    }
+
+    /** A developer who edits a contract and starts again must hear that the edit does not run. */
+    private static void warnIfEdited(Contract<?> copy, ContractCode inForce) {
+        if (copy.version() == inForce.version() && CodePackager.isEdited(copy, inForce)) {
+            LOG.warn(
+                    "the application has other classes or settings for {} than the ledger, whose code {} runs;"
+                            + " to change the rules, release the contract with a higher number",
+                    inForce,
+                    inForce.hash());
+        }
     }
 
     private static Optional<MissingVersion> stoppedFor(NodeParts node) {

@@ -10,7 +10,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.execution.CodeConsent;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -80,33 +79,11 @@ final class OperatorConsent {
                 .toArray();
     }
 
-    /** A developer who edits a contract and starts again must hear that the edit does not run. */
-    void warnOfEditedCopies(List<Versions.InForce> inForce) {
-        for (Versions.InForce version : inForce) {
-            boolean hasCopy =
-                    policy.hostCopies().stream().anyMatch(copy -> isCopyOf(copy, version.name(), version.version()));
-            if (hasCopy
-                    && version.code().isPresent()
-                    && !isOfHost(
-                            version.name(), version.version(), version.code().get())) {
-                LOG.warn(
-                        "the application has other classes for version {} of {} than the ledger, whose code {} runs;"
-                                + " to change the rules, release the contract with a higher number",
-                        version.version(),
-                        version.name(),
-                        version.code().get());
-            }
-        }
-    }
-
-    private static boolean isCopyOf(Contract<?> copy, String name, int version) {
-        return copy.id().name().equals(name) && copy.version() == version;
-    }
-
     private boolean isOfHost(String name, int version, Hash code) {
         List<Contract<?>> copies = policy.hostCopies();
         return IntStream.range(0, copies.size())
-                .filter(i -> isCopyOf(copies.get(i), name, version))
+                .filter(i ->
+                        copies.get(i).id().name().equals(name) && copies.get(i).version() == version)
                 .mapToObj(i -> hashesOfCopies.computeIfAbsent(i, unused -> hashOf(copies.get(i))))
                 .anyMatch(Optional.of(code)::equals);
     }

@@ -184,7 +184,7 @@ public final class QueryService {
         return read(ofContracts, () -> {
             try (ChainView view = chain.view()) {
                 ReleaseReview review = new ReleaseReview(contracts, view.head().versions(), view::state);
- return new PreviewMaker(contracts.reading(view.head()), review, view, reader).make(proposal, time);
+                return new PreviewMaker(contracts.reading(view.head()), review, view, reader).make(proposal, time);
             }
         });
     }

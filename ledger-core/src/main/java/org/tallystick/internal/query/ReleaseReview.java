@@ -61,10 +61,14 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
         answering(before).forEach((query, owners) -> {
             List<ContractId> now = answering.getOrDefault(query, List.of());
             for (ContractCode caller : after) {
-                boolean asks = caller.classes().containsKey(query) && !owners.contains(caller.id()) && !now.contains(caller.id());
+                boolean asks = caller.classes().containsKey(query)
+                        && !owners.contains(caller.id())
+                        && !now.contains(caller.id());
                 if (asks && owners.size() == 1 && !now.equals(owners)) {
                     problems.add(caller.id() + " asks " + owners.get(0) + " with the class " + query
-                            + (now.isEmpty() ? "; keep that name for the query" : "; give your query another class name"));
+                            + (now.isEmpty()
+                                    ? "; keep that name for the query"
+                                    : "; give your query another class name"));
                 }
             }
         });
@@ -77,7 +81,8 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
         for (ContractCode code : all) {
             if (code.schema().size() > 0) {
                 QueryNames.of(code, SchemaHistory.parse(code.schema()))
-                        .forEach(query -> byQuery.computeIfAbsent(query, unused -> new ArrayList<>()).add(code.id()));
+                        .forEach(query -> byQuery.computeIfAbsent(query, unused -> new ArrayList<>())
+                                .add(code.id()));
             }
         }
         return byQuery;

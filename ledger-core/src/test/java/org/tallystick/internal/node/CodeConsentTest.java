@@ -31,6 +31,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
@@ -62,6 +63,8 @@ class CodeConsentTest {
 
         assertThat(sell()).isEqualTo(1);
         assertThat(code(1, 999).hash()).isNotEqualTo(ofGenesis);
+        assertThat(CodePackager.isEdited(fee(1, 999), code(1, 1))).isTrue();
+        assertThat(CodePackager.isEdited(fee(1, 1), code(1, 1))).isFalse();
     }
 
     @Test

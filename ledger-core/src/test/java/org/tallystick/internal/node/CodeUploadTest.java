@@ -234,11 +234,16 @@ class CodeUploadTest {
         Ledger ledger = fees.open();
         LedgerGovernance governance = ledger.governance();
         fees.decide(OWN, SECOND, fees.upload(OWN, second).from(1_000));
-        assertThatThrownBy(governance.release(ledger.account(OWN), fee(2, 6))::join).hasMessageContaining("version 2 of fee is coming");
+        assertThatThrownBy(governance.release(ledger.account(OWN), fee(2, 6))::join)
+                .hasMessageContaining("version 2 of fee is coming");
 
-        var opened = governance.release(ledger.account(OWN), fee(2, 6), new RegistryContract.CancelRelease("fee")).join();
+        var opened = governance
+                .release(ledger.account(OWN), fee(2, 6), new RegistryContract.CancelRelease("fee"))
+                .join();
 
-        assertThat(governance.preview(opened.proposal(), Locale.ENGLISH).join().toString()).contains("percent=6").doesNotContain("WOULD");
+        assertThat(governance.preview(opened.proposal(), Locale.ENGLISH).join().toString())
+                .contains("percent=6")
+                .doesNotContain("WOULD");
     }
 
     @Test
@@ -252,11 +257,6 @@ class CodeUploadTest {
                 .singleElement()
                 .asString()
                 .contains("asking asks fee with the class " + Fee.Total.class.getName());
-    }
-
-    @Test
-    void codeCannotTakeARecordOfABuiltInContract() {
-        assertThatThrownBy(() -> LedgerGovernance.codeOf(new Neighbours.Borrowing())).hasMessageContaining("AllVersions of the library");
     }
 
     @Test

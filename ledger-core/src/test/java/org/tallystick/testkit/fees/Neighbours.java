@@ -1,10 +1,7 @@
 package org.tallystick.testkit.fees;
 
-import java.util.List;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.registry.RegistryContract;
-import org.tallystick.contract.registry.Versions;
 
 /** Contracts that use the records of others. */
 public final class Neighbours {
@@ -26,14 +23,6 @@ public final class Neighbours {
         public Namesake() {
             super("namesake", 1);
             query(Fee.Total.class, (total, state) -> 0L);
-        }
-    }
-
-    /** Answers a query of a built-in contract. */
-    public static final class Borrowing extends RecordContract {
-        public Borrowing() {
-            super("borrowing", 1);
-            query(RegistryContract.AllVersions.class, (all, state) -> new Versions(List.of(), List.of(), List.of()));
         }
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.tallystick.projection.Town.FAMILY;
 import static org.tallystick.projection.Town.FOUNDATION;
+import static org.tallystick.projection.Town.MUNICIPALITY;
 
+import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,11 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.LedgerState;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.contract.Query;
-import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
@@ -117,26 +122,54 @@ class GatewayLimitsTest extends GatewayFixture {
         assertThat(outcome(get("/v1/status"))).isEqualTo("200");
     }
 
-    public static final class Hanging extends RecordContract {
-        public record Hang() implements Query<Long> {}
+    /** The gateway on a ledger whose queries of the token wait, as no contract can make them. */
+    private LedgerService behindSlowTokens(CompletableFuture<Void> end) {
+        return new LedgerService() {
+            @Override
+            public void start(Ledger real) {
+                LedgerState slow = intercept(
+                        LedgerState.class,
+                        real.state(),
+                        (method, arguments, answer) -> method.equals("queryAs") && arguments[1].equals(TokenContract.ID)
+                                ? end.thenCompose(ended -> (CompletableFuture<?>) answer)
+                                : answer);
+                gateway.start(intercept(
+                        Ledger.class, real, (method, arguments, answer) -> method.equals("state") ? slow : answer));
+            }
 
-        Hanging(CompletableFuture<Long> end) {
-            super("hanging", 1);
-            query(Hang.class, (hang, state) -> end.join());
-        }
+            @Override
+            public void close() {
+                gateway.close();
+            }
+        };
+    }
+
+    private interface Interceptor {
+        Object replace(String method, Object[] arguments, Object answer);
+    }
+
+    private static <T> T intercept(Class<T> type, T real, Interceptor interceptor) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) ->
+                        interceptor.replace(method.getName(), arguments, method.invoke(real, arguments))));
     }
 
     @Test
     void aQueryThatNeverReturnsIsNotBegunAgain() {
-        CompletableFuture<Long> end = new CompletableFuture<>();
+        CompletableFuture<Void> end = new CompletableFuture<>();
         gateway.limits(new GatewayLimits(10, 100_000, Duration.ofSeconds(4)));
-        open(new Hanging(end));
-        assertThat(outcome(post("/v1/contracts/hanging/queries/Hang", "{}"))).isEqualTo("504 TIMEOUT");
-        assertThat(outcome(post("/v1/contracts/hanging/queries/Hang", "{}"))).isEqualTo("503 BUSY");
+        ledger = Town.node(directory).service(behindSlowTokens(end)).open();
+        ledger.ready().join();
+        signIn(MUNICIPALITY);
+        String path = "/v1/contracts/token/queries/AssetOf";
+        String asset = "{\"asset\": \"" + Hash.ZERO.toHex() + "\"}";
+        assertThat(outcome(post(path, asset))).isEqualTo("504 TIMEOUT");
+        assertThat(outcome(post(path, asset))).isEqualTo("503 BUSY");
         assertThat(outcome(post("/v1/contracts/grants/queries/WhoAsks", "{}"))).isEqualTo("200");
-        end.complete(1L);
-        await().until(() ->
-                outcome(post("/v1/contracts/hanging/queries/Hang", "{}")).equals("200"));
+        end.complete(null);
+        await().until(() -> outcome(post(path, asset)).equals("200"));
     }
 
     @Test
