@@ -65,6 +65,7 @@ final class Dispatcher {
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
         workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
         workers.put(RouteWorker.LISTS, new FairWorker("lists", runtime, budgets));
+        workers.put(RouteWorker.PACKAGING, new FairWorker("packaging", runtime, budgets));
         workers.put(RouteWorker.ATTACHMENTS, new GroupWorkers("attachments", runtime, budgets));
     }
 

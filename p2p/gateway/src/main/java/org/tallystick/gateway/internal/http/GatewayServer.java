@@ -24,6 +24,8 @@ import org.tallystick.gateway.internal.routes.EventFeed;
 import org.tallystick.gateway.internal.routes.ListRoutes;
 import org.tallystick.gateway.internal.routes.NodeRoutes;
 import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.PackageRoute;
+import org.tallystick.gateway.internal.routes.ReleaseRoutes;
 import org.tallystick.gateway.internal.routes.ProofRoutes;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteTable;
@@ -88,6 +90,8 @@ public final class GatewayServer {
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ProofRoutes(ledger).routes());
         routes.addAll(new ContractRoutes(ledger, timeouts.query()).routes());
+        routes.addAll(new ReleaseRoutes(ledger).routes());
+        routes.add(new PackageRoute(ledger).route());
         routes.addAll(new ListRoutes(ledger).routes());
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.add(new DepositRoute(ledger, budgets).route());

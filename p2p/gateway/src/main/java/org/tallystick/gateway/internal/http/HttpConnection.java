@@ -382,10 +382,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
 
     private Duration timeLimitOfStage() {
         GatewayTimeouts timeouts = services.timeouts();
-        boolean isDeposit = SizeLimits.isDeposit(head) && request.isPresent();
+        boolean isUpload = SizeLimits.isUpload(head) && request.isPresent();
         return switch (stage) {
-            case READING -> isDeposit ? timeouts.upload(request.get().progress().bodySize()) : timeouts.request();
-            case WORKING -> isDeposit || submittedTransaction().isPresent() ? timeouts.finality() : timeouts.request();
+            case READING -> isUpload ? timeouts.upload(request.get().progress().bodySize()) : timeouts.request();
+            case WORKING -> isUpload || submittedTransaction().isPresent() ? timeouts.finality() : timeouts.request();
             case DELAYING -> PENALTY_DELAY;
             case LINGERING -> LINGER_TIME;
             case IDLE, WRITING, STREAMING -> timeouts.idle();

@@ -7,6 +7,7 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.DepositRoute;
+import org.tallystick.gateway.internal.routes.PackageRoute;
 
 /** The largest head and body that a request may have. Thread-safe. */
 final class SizeLimits {
@@ -28,21 +29,31 @@ final class SizeLimits {
     }
 
     /**
-     * Room for the largest transaction in hexadecimal; more for a deposit, and for a call of the application.
+     * Room for the largest transaction in hexadecimal; more for a deposit, for a jar, and for a call of the application.
      *
      * @param head empty until it has arrived
      */
     int maxBodyBytes(Optional<HttpRequest> head) {
         if (isDeposit(head)) {
             return DepositRoute.MAX_BODY_BYTES;
+        } else if (isJar(head)) {
+            return PackageRoute.MAX_BODY_BYTES;
         } else if (hasApplication && head.isPresent() && head.get().uri().startsWith(ApplicationRoute.PREFIX)) {
             return MAX_BODY_BYTES;
         }
         return Math.min(HEX_DIGITS_PER_BYTE * maxTransactionBytes.getAsInt() + ENVELOPE_BYTES, MAX_BODY_BYTES);
     }
 
-    /** Whether a request that {@link HeadReader} has read is a deposit. */
-    static boolean isDeposit(Optional<HttpRequest> head) {
+    /** Whether a request that {@link HeadReader} has read brings files, and so needs more time. */
+    static boolean isUpload(Optional<HttpRequest> head) {
+        return isDeposit(head) || isJar(head);
+    }
+
+    private static boolean isJar(Optional<HttpRequest> head) {
+        return head.isPresent() && head.get().uri().startsWith(PackageRoute.PATH);
+    }
+
+    private static boolean isDeposit(Optional<HttpRequest> head) {
         return head.isPresent() && head.get().uri().startsWith(DepositRoute.PREFIX);
     }
 

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.tallystick.gateway.internal.reply.Documents.JarForm;
 import org.tallystick.gateway.internal.reply.Documents.Problem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
@@ -27,6 +28,7 @@ final class OpenApiPaths {
             "after", "The member next of the page before",
             "since", "The epoch of the reader's checkpoint, at which the proof begins; default: 0",
             "from", "A height, or the id of the last message that was handled; default: the next block",
+            "compare", "The hash of code on the ledger with which the jar is compared",
             "about", "The account of the person that it is about; default: the sender",
             "keptFor", "The responsible organisation; default: that of this node",
             "replacing", "The commitment of the version that it rectifies",
@@ -60,7 +62,8 @@ final class OpenApiPaths {
                 .and("summary", route.description().summary())
                 .and("security", security)
                 .and("parameters", parameters(typed.path(), route.query()));
-        boolean takesForm = route.description().expansion().equals(Optional.of(ContractMember.PERSONAL_RECORD));
+        boolean takesForm = route.description().expansion().equals(Optional.of(ContractMember.PERSONAL_RECORD))
+ || route.description().requestBody().equals(Optional.of(JarForm.class));
         String mediaType = takesForm ? MediaTypes.FORM : MediaTypes.JSON;
         typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(mediaType, schema)));
         operation.and("responses", responses(route.description(), typed.answer()));

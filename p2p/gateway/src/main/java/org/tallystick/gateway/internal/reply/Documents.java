@@ -9,6 +9,7 @@ import org.tallystick.api.Metrics;
 import org.tallystick.api.Preview;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
@@ -172,7 +173,45 @@ public final class Documents {
             List<String> sentences,
             Optional<String> obstacle,
             List<Preview.ValueChange> changes,
-            List<String> warnings) {}
+            List<String> warnings,
+            List<ReleaseReview> releases) {}
+
+    // Releases
+
+    /**
+     * What the bytes of some code tell, without running it.
+     *
+     * @param size of the encoded code in bytes; empty if the ledger lacks it
+     * @param difference from the version in force, in words
+     * @param problems why its release would revert, or this node would not load it
+     */
+    public record ReleaseReview(
+            String name, int version, Hash code, Optional<Integer> size, List<String> difference, List<String> problems) {}
+
+    /** A form with a jar, and with JSON that gives the settings of contracts by the names of their classes. */
+    @SuppressWarnings("ArrayRecordComponent") // it only describes the form, and a byte[] is a file there
+    public record JarForm(byte[] jar, Optional<String> settings) {}
+
+    /**
+     * The contracts of a jar.
+     *
+     * @param problems of the jar, and of contracts that could not be packaged
+     * @param partBytes the most bytes that one call {@code UploadPart} can carry on this ledger
+     */
+    public record PackageList(List<PackagedCode> contracts, List<String> problems, int partBytes) {}
+
+    /** One of them: with its {@code differences} from code on the ledger if those were asked for, or else its bytes. */
+    public record PackagedCode(ReleaseReview review, Optional<List<String>> differences, Optional<Bytes> encoded) {}
+
+    /** The versions that are or were in force, the oldest first; the coming one; and one that this node will not run. */
+    public record VersionList(
+            List<Versions.InForce> versions, Optional<ComingVersion> coming, Optional<MissingCode> missing) {}
+
+    /** A version that is decided. It comes into force at its height, once a quorum of validators has announced it. */
+    public record ComingVersion(int version, Optional<Hash> code, long height, List<String> announcedBy, int quorum) {}
+
+    /** A version that this node will not run: for lack of its operator's consent, or because it cannot. */
+    public record MissingCode(int version, boolean awaitsConsent, String detail) {}
 
     // Attachments
 

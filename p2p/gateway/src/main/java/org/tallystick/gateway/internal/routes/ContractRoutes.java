@@ -16,6 +16,7 @@ import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.reply.Documents.PreviewDocument;
 import org.tallystick.gateway.internal.reply.Documents.QueryAnswer;
+import org.tallystick.gateway.internal.reply.Documents.ReleaseReview;
 import org.tallystick.gateway.internal.reply.Documents.SchemaList;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -57,7 +58,7 @@ public final class ContractRoutes {
         return List.of(
                 Route.get("/v1/contracts")
                         .id("listContracts")
-                        .summary("The schemas in force, with labels")
+                        .summary("The schemas in force, with labels and with what earlier versions had")
                         .access(RouteAccess.CLIENT)
                         .on(RouteWorker.BLOCKS)
                         .answerJson(SchemaList.class, request -> schemaList()),
@@ -114,14 +115,17 @@ public final class ContractRoutes {
 
     private PreviewDocument preview(AuthorizedRequest request) throws InterruptedException, ExecutionException {
         OpenProposal open = openProposal(Hash.fromHex(request.parameters().get("id")));
-        Locale language =
-                Locale.forLanguageTag(request.parameters().find("language").orElse("en"));
+        Locale language = ReleaseRoutes.languageOf(request);
         Preview preview = deadline.await("preview", () -> ledger.governance().preview(open.proposal(), language));
         List<String> warnings = preview.validators().stream()
                 .flatMap(change -> change.warnings().stream())
                 .map(warning -> warning.message())
                 .toList();
-        return new PreviewDocument(preview.sentences(), preview.obstacle(), preview.changes(), warnings);
+        List<ReleaseReview> releases = preview.releases().stream()
+                .map(review -> ReleaseRoutes.document(
+                        review, review.release().code().flatMap(hash -> ledger.governance().code(hash).join())))
+                .toList();
+        return new PreviewDocument(preview.sentences(), preview.obstacle(), preview.changes(), warnings, releases);
     }
 
     private OpenProposal openProposal(Hash id) {

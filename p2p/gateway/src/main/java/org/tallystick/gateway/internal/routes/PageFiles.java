@@ -42,6 +42,7 @@ public final class PageFiles {
             "/js/client/objects.js",
             "/js/client/scalars.js",
             "/js/client/proofs.js",
+            "/js/client/records.js",
             "/js/client/signing.js",
             "/js/client/streams.js",
             "/js/client/submission.js",
@@ -58,8 +59,10 @@ public final class PageFiles {
             "/js/page/forms.js",
             "/js/page/frame.js",
             "/js/page/health.js",
+            "/js/page/nl-names.js",
             "/js/page/nl.js",
             "/js/page/proofs.js",
+            "/js/page/releases.js",
             "/js/page/router.js",
             "/js/page/screens/account.js",
             "/js/page/screens/block.js",
@@ -73,12 +76,14 @@ public final class PageFiles {
             "/js/page/screens/obstacle.js",
             "/js/page/screens/overview.js",
             "/js/page/screens/privacy.js",
+            "/js/page/screens/release.js",
             "/js/page/screens/rows.js",
             "/js/page/screens/search.js",
             "/js/page/screens/transaction.js",
             "/js/page/screens/trust.js",
             "/js/page/session.js",
             "/js/page/texts.js",
+            "/js/page/versions.js",
             "/js/page/values.js");
 
     private static final Map<String, String> MEDIA_TYPES_BY_EXTENSION = Map.of(

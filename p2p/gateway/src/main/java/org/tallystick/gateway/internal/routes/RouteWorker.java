@@ -10,6 +10,8 @@ public enum RouteWorker {
     QUERIES,
     /** For handlers that read the projection's database. */
     LISTS,
+    /** For the packaging of jars, which takes seconds. */
+    PACKAGING,
     /** For handlers that can wait for other nodes. This worker has threads for each group of payers. */
     ATTACHMENTS
 }

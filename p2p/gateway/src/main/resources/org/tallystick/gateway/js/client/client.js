@@ -1,23 +1,24 @@
 // The client of one gateway. It signs only by schemas that it trusts, and checks proofs itself.
 import { checkCall, withDeposits } from './attachments.js';
 import { isBuiltInSchema } from './built-in.js';
-import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
+import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
 import { Connection, queryString } from './connection.js';
 import { check, checkProven } from './errors.js';
 import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, snapshot } from './objects.js';
 import { verifyProof } from './proofs.js';
+import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
 import { signTransaction } from './signing.js';
 import { ResumingStream } from './streams.js';
 import { Lanes, chooseValidUntil, submitUntilFinal } from './submission.js';
-import { decode, decodeCall, encode, encodeCall } from './values.js';
+import { encodeCall } from './values.js';
 
-/** @import { EncodedRecord } from './claims.js' */
 /** @import { Caller, QueryParameters } from './connection.js' */
 /** @import { Genesis } from './genesis.js' */
 /** @import { Key, KeyData } from './keys.js' */
 /** @import { Proof, Trust } from './proofs.js' */
+/** @import { SchemaSource } from './records.js' */
 /** @import { SignedTransaction } from './signing.js' */
 /** @import { StreamKind, StreamMessage, StreamOptions } from './streams.js' */
 /** @import { FinalTransaction } from './submission.js' */
@@ -68,8 +69,8 @@ import { decode, decodeCall, encode, encodeCall } from './values.js';
 /** The namespace of the ledger's own state, in which a schema stands under `s` and the name of its contract. */
 const LEDGER_SPACE = '';
 
-/** The built-in contract that makes several calls, or one that is due. */
-const BATCH = 'batch';
+/** A call in a block can name anything as its contract, and the name becomes part of a path. */
+const CONTRACT_ID = /^[a-z][\w.-]*$/;
 
 /**
  * @param {Connection} connection
@@ -239,6 +240,40 @@ export class Client {
   }
 
   /**
+   * A trusted schema with which some work succeeds. If the known one fails, a release may have added what it lacks.
+   * @param {string} contract
+   * @param {(schema: Schema) => unknown} work without effects
+   * @returns {Promise<Schema>}
+   */
+  async #schemaThatFits(contract, work) {
+    const known = await this.schema(contract);
+    try {
+      await work(known);
+      return known;
+    } catch {
+      await this.refresh();
+    }
+    const latest = await this.schema(contract);
+    await work(latest);
+    return latest;
+  }
+
+  /**
+   * Has the gateway package and review the contracts in a jar. It does that only for its node's own governor.
+   * @param {Blob} jar
+   * @param {{settings?: string, language?: string, compare?: string}} [options] as `POST /v1/packages` takes them
+   * @returns {Promise<any>}
+   */
+  packageJar(jar, { settings, language, compare } = {}) {
+    const form = new FormData();
+    form.set('jar', jar);
+    if (settings) {
+      form.set('settings', settings);
+    }
+    return this.#connection.json(`/v1/packages${queryString({ language, compare })}`, form);
+  }
+
+  /**
    * Signs a call once, submits it, and waits until it is final. Its personal records are deposited first.
    * @param {string} contract
    * @param {string} name of the call
@@ -249,7 +284,7 @@ export class Client {
   async call(contract, name, fields = {}) {
     check(this.keys.length > 0, 'connect with a key to make calls', 'NO_KEY');
     const values = snapshot(fields, name, { files: true });
-    const schema = await this.schema(contract);
+    const schema = await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, values));
     const call = encodeCall(schema, name, await withDeposits(this.#connection, schema, this.account, name, values));
     return this.#lanes.inFreeLane(async (lane) => {
       const next = await this.get(`/v1/accounts/${this.account}/lanes/${lane}`);
@@ -281,7 +316,7 @@ export class Client {
       value: snapshot(value, name, { files: true }),
     }));
     for (const { contract, name, value } of copies) {
-      await checkCall(await this.schema(contract), name, value); // before any of them deposits
+      await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, value)); // before any of them deposits
     }
     const parts = [];
     for (const { contract, name, value } of copies) {
@@ -337,10 +372,14 @@ export class Client {
     return new ResumingStream(this.#connection, kind, options).messages();
   }
 
-  /** @param {string} path below `/v1/proofs` */
-  async #prove(path) {
+  /**
+   * @param {string} path below `/v1/proofs`
+   * @param {QueryParameters} [parameters]
+   */
+  async #prove(path, parameters = {}) {
     const { epoch } = trustAnchor(this.genesis, this.trust.checkpoint).config;
-    const file = await this.bytes(`/v1/proofs/${path}${epoch > 0 ? `?since=${epoch}` : ''}`);
+    const query = queryString({ ...parameters, since: epoch > 0 ? epoch : undefined });
+    const file = await this.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
     return verifyProof(this.genesis, file, this.trust);
   }
 
@@ -379,49 +418,36 @@ export class Client {
     const transaction = proof.transactions.find((claimed) => claimed.id === id);
     const receipt = proof.receipts.find((claimed) => claimed.id === id);
     checkProven(transaction && receipt, 'the proof is of another transaction');
-    const call = await this.#decodeRecord({ contract: transaction.contract, name: '', data: transaction.call });
+    /** @type {SchemaSource[]} */
+    const sources = [
+      async (contract) => (this.#contracts.has(contract) ? this.schema(contract) : undefined),
+      (contract) => this.#schemaAt(contract, proof.height),
+    ];
+    const call = await decodeRecord({ contract: transaction.contract, name: '', data: transaction.call }, sources);
     return {
       ...proof,
       id,
       status: receipt.status,
       sender: transaction.sender,
       call,
-      events: await Promise.all(receipt.events.map((event) => this.#decodeRecord(event))),
-      revert: receipt.revert && (await this.#decodeRecord(receipt.revert)),
-      parts: await this.#decodeParts(call),
+      events: await Promise.all(receipt.events.map((event) => decodeRecord(event, sources))),
+      revert: receipt.revert && (await decodeRecord(receipt.revert, sources)),
+      parts: await decodeParts(call, sources),
       revertedPart: receipt.revertedPart,
     };
   }
 
   /**
-   * @param {ContractRecord} call of a transaction
-   * @returns {Promise<{call: ContractRecord}[] | undefined>} undefined unless it is a call of the contract `batch`
+   * The proven schema with which a contract executed a block.
+   * @param {string} contract
+   * @param {string} height
+   * @returns {Promise<Schema | undefined>} undefined if it had none, or the ledger has no releases
    */
-  async #decodeParts({ contract, name, value }) {
-    if (contract !== BATCH || !value) {
+  async #schemaAt(contract, height) {
+    if (!this.#contracts.has('registry') || !CONTRACT_ID.test(contract)) {
       return undefined;
     }
-    /** @type {{contract: string, call: string}[]} */
-    const encoded = name === 'Batch' ? value.calls : [value];
-    const records = encoded.map((part) => ({ contract: part.contract, name: '', data: fromHex(part.call) }));
-    return Promise.all(records.map(async (record) => ({ call: await this.#decodeRecord(record) })));
-  }
-
-  /**
-   * @param {EncodedRecord} record without a name for a call, whose bytes begin with its name
-   * @returns {Promise<ContractRecord>} with its bytes as `encoded` if no schema describes them
-   */
-  async #decodeRecord({ contract, name, data }) {
-    const undescribed = { contract, name, encoded: toHex(data) };
-    if (!this.#contracts.has(contract)) {
-      return undescribed;
-    }
-    const schema = await this.schema(contract);
-    try {
-      return name ? { contract, name, value: decode(schema, { type: name }, data) } : decodeCall(schema, data);
-    } catch {
-      return undescribed;
-    }
+    return provenSchema(await this.#prove(`schemas/${contract}`, { height }), contract);
   }
 
   /**
@@ -434,12 +460,10 @@ export class Client {
    */
   async proveRow(contract, tableName, key) {
     const wanted = snapshot(key, 'key');
-    const schema = await this.schema(contract);
-    const table = schema.tables.find(({ name }) => name === tableName);
-    check(table, `${contract} has the tables ${schema.tables.map(({ name }) => name).join(', ')}`);
-    const tableNumber = schema.tables.indexOf(table) + 1; // table 0 belongs to the library
-    const stateKey = toHex(join(tableNumber, encode(schema, table.key, wanted, 'key')));
+    const keyIn = (/** @type {Schema} */ schema) => rowKey(schema, tableName, wanted);
+    const stateKey = keyIn(await this.#schemaThatFits(contract, keyIn));
     const proof = await this.#proveValue(`state/${contract}/${stateKey}`, contract, stateKey);
-    return { ...proof, value: proof.value && decode(schema, table.value, proof.value) };
+    const valueIn = (/** @type {Schema} */ schema) => proof.value && rowValue(schema, tableName, proof.value);
+    return { ...proof, value: valueIn(await this.#schemaThatFits(contract, valueIn)) };
   }
 }

@@ -14,7 +14,7 @@ export const UNAUTHORIZED = 401;
 export const FORBIDDEN = 403;
 
 /** These reasons need no technical detail and no alarm. */
-const ORDINARY_REASONS = ['NO_STATEMENT', 'NO_PROJECTION', 'INDETERMINATE', 'CHANGED'];
+const ORDINARY_REASONS = ['NO_STATEMENT', 'NO_PROJECTION', 'INDETERMINATE', 'CHANGED', 'NOT_OWN_GOVERNOR'];
 
 /** How long the browser gets to start a download. */
 const DOWNLOAD_LIFETIME_MILLIS = 60_000;
@@ -112,7 +112,7 @@ export function problem(error) {
   if (!reason) {
     console.error(error);
   }
-  const lacksRole = status === FORBIDDEN && reason !== 'PROXY_REJECTED';
+  const lacksRole = status === FORBIDDEN && reason !== 'PROXY_REJECTED' && reason !== 'NOT_OWN_GOVERNOR';
   const isOrdinary = lacksRole || ORDINARY_REASONS.includes(reason ?? '');
   const advice = lacksRole ? t('problem.noRole') : (findText(`problem.${reason}`) ?? t('problem.other'));
   const explanation = revert ? sentence(revert) : [advice, !isOrdinary && el('small', { lang: 'en' }, message)];

@@ -76,6 +76,8 @@ export const EN = {
   'health.VersionNeeded': 'The node does not run a new version. Review its code, and accept it.',
 
   // Problems. Keys in capitals are the reasons of errors
+  'problem.NOT_OWN_GOVERNOR':
+    'This node reads a jar only for its own governor. Use the page of your own organisation’s node.',
   'problem.other': 'This did not work.',
   'problem.noRole': 'Your account may not read here yet. Give its id to a governor and ask for the role “reader”.',
   'problem.NO_STATEMENT': 'This ledger is not public. Sign in with your key.',
@@ -218,6 +220,44 @@ export const EN = {
   'rows.none': 'No rows.',
   'rows.asOf': 'As of block {height}.',
   'rows.check': 'Check',
+
+  'release.title': 'Release a contract',
+  'release.introduction':
+    'Choose the jar that you built. This node checks its contracts and shows what would change. Nothing goes to the ledger yet.',
+  'release.needGovernor': 'Only a governor can do this. Sign in under {link}.',
+  'release.jar': 'Jar with the contracts (at most 8 MB)',
+  'release.settings': 'Settings (optional)',
+  'release.settingsHint': 'Only for a contract that takes settings, by the name of its class: {example}',
+  'release.check': 'Check the jar',
+  'release.heading': 'Version {version} of {name}',
+  'release.hash': 'Hash of the code',
+  'release.size': 'Size',
+  'release.checked': 'The automatic check found nothing. It does not judge what the rules do.',
+  'release.refused': 'This cannot be released.',
+  'release.unreviewed': 'This node has not reviewed the code.',
+  'release.difference': 'What changes in the contract',
+  'release.inForce': 'Exactly this code is in force already.',
+  'release.consent': 'Your proposal counts as your approval. Once the governors decide, your node runs this code.',
+  'release.propose': 'Upload and propose',
+  'release.uploading': 'Uploading {name}: {done} of {size}.',
+  'release.toProposals': 'Go to the open proposals',
+  'release.download': 'Download the code',
+  'release.compare': 'Compare with your own build',
+  'release.compareIntroduction':
+    'Build the reviewed source yourself, and choose that jar. It is compared with the code {hash}.',
+  'release.compareNow': 'Compare',
+  'release.same': 'Your build is exactly this code.',
+  'release.different': 'Your build is not this code.',
+  'release.notCompared': 'Your jar could not be compared.',
+  'versions.title': 'Versions',
+  'versions.since': 'Version {version}, from block {height}',
+  'versions.coming': 'Version {version} is decided. It comes into force once enough validators have announced it.',
+  'versions.announced': 'Announced by {validators}: {count} of the {quorum} needed.',
+  'versions.unannounced': 'No validator has announced it yet; needed: {quorum}.',
+  'versions.consents': 'This node consents to running it.',
+  'versions.noConsent':
+    'The operator of this node has not consented to version {version}. Without that, the node executes no block that needs it.',
+  'versions.cannotRun': 'This node cannot run version {version}.',
 
   'governance.title': 'Governance',
   'governance.ungoverned': 'This ledger has no governors. Its rules stay as they were founded.',

@@ -56,18 +56,19 @@ export async function send(contract, name, fields) {
 }
 
 /**
- * Proposes a call to the governors.
- * @param {string} contract
- * @param {string} name
- * @param {object} fields
+ * Proposes calls to the governors, as one decision.
+ * @param {{contract: string, name: string, value: object}[]} records
  */
-async function propose(contract, name, fields) {
-  const call = toHex(encodeCall(await session.client.schema(contract), name, fields));
+export async function proposeAll(records) {
+  const calls = [];
+  for (const { contract, name, value } of records) {
+    calls.push({ contract, call: toHex(encodeCall(await session.client.schema(contract), name, value)) });
+  }
   const proposal = {
     epoch: session.status.epoch,
     atHeight: 0,
     validUntil: Date.parse(session.status.health.time) + PROPOSAL_LIFETIME_MILLIS,
-    calls: [{ contract, call }],
+    calls,
     reason: '',
     evidence: [],
   };
@@ -89,7 +90,9 @@ function callButtons(contract, name, readFields, result, canBeProposed) {
   if (!isGovernor() || !canBeProposed) {
     return el('div.row', sendButton);
   }
-  const proposeButton = secondaryButton(t('form.propose'), result, async () => propose(contract, name, readFields()));
+  const proposeButton = secondaryButton(t('form.propose'), result, async () =>
+    proposeAll([{ contract, name, value: readFields() }]),
+  );
   return [el('div.row', sendButton, proposeButton), el('small', t('form.replaces'))];
 }
 

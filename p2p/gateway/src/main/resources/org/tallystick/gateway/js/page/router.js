@@ -14,6 +14,7 @@ import { nodesScreen } from './screens/nodes.js';
 import { obstacleScreen } from './screens/obstacle.js';
 import { overviewScreen } from './screens/overview.js';
 import { privacyScreen } from './screens/privacy.js';
+import { compareScreen, releaseScreen } from './screens/release.js';
 import { rowsScreen } from './screens/rows.js';
 import { searchScreen } from './screens/search.js';
 import { transactionScreen } from './screens/transaction.js';
@@ -39,6 +40,8 @@ const SCREENS = new Map(
     'contracts/*': contractScreen,
     'contracts/*/*': rowsScreen,
     governance: governanceScreen,
+    release: releaseScreen,
+    'code/*': compareScreen,
     nodes: nodesScreen,
     data: privacyScreen,
     me: myDataScreen,

@@ -37,7 +37,7 @@ import { t } from './texts.js';
  * @property {Client} client
  * @property {Key} [key] this browser's
  * @property {Status} status
- * @property {{coming: {name: string, version: number, height: string}[]} | null} [versions] of the contracts
+ * @property {Record<'inForce' | 'coming', {name: string, code?: string}[]> | null} [versions] of the contracts
  * @property {string} governorsAccount under which the governors act together
  * @property {string} keeperAccount the sender of calls that are due
  * @property {Map<string, string>} names by the id of an account

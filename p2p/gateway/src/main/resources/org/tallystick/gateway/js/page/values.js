@@ -3,7 +3,7 @@ import { safeText } from '../../tallystick.js';
 import { language } from '../../words.js';
 import { badge, commas, el, facts, lines, link, short } from './elements.js';
 import { date, decimalNumber, lengthOfTime, month, quantity, time } from './formats.js';
-import { DUTCH_NAMES } from './nl.js';
+import { DUTCH_NAMES } from './nl-names.js';
 import { session, shownSchema } from './session.js';
 import { fillIn, findText, phrase, t } from './texts.js';
 

@@ -1,10 +1,11 @@
 // One contract: links to its tables and events, and a form for each call and query.
 import { card, disclosure, el, lines, link } from '../elements.js';
 import { callForm, queryForm } from '../forms.js';
-import { session } from '../session.js';
+import { session, shownSchema } from '../session.js';
 import { t } from '../texts.js';
 import { title } from '../values.js';
-import { contractSummary } from './contracts.js';
+import { versionsCard } from '../versions.js';
+import { contractSummary, isBuiltIn } from './contracts.js';
 
 /** @import { Schema } from '../../../tallystick.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
@@ -36,10 +37,12 @@ function formsCard(heading, schema, operations, formOf) {
  */
 export async function contractScreen(_parameters, contract) {
   const schema = await session.client.schema(contract); // the forms sign, so the schema must be a trusted one
+  const shown = shownSchema(contract) ?? schema; // it also has the events of earlier versions
   const tables = schema.tables.map(({ name }) => name);
   const lists = [
     linksCard(t('contract.tables'), schema, tables),
-    linksCard(t('contract.events'), schema, schema.events),
+    linksCard(t('contract.events'), shown, shown.events),
+    !isBuiltIn(contract) && (await versionsCard(contract)),
   ];
   const calls = contract === 'batch' ? [] : schema.calls; // its forms would have the reader sign bytes unread
   const forms = [

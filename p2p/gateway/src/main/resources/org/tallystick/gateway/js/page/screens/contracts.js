@@ -1,10 +1,11 @@
 // All contracts, each with its version and its stops. Those of the application come before the built-in ones.
 import { live } from '../actions.js';
-import { badge, card, el, link } from '../elements.js';
-import { number, time } from '../formats.js';
-import { session, shownSchema } from '../session.js';
+import { badge, card, el, link, short } from '../elements.js';
+import { time } from '../formats.js';
+import { isGovernor, session, shownSchema } from '../session.js';
 import { findText, phrase, t } from '../texts.js';
 import { title } from '../values.js';
+import { readVersions, versionsUnderWay } from '../versions.js';
 
 /** @import { LedgerError } from '../../../tallystick.js' */
 /** @import { Screen } from '../router.js' */
@@ -15,6 +16,11 @@ import { title } from '../values.js';
  */
 function descriptionOf(contract) {
   return findText(`about.${contract}`);
+}
+
+/** @param {string} contract */
+export function isBuiltIn(contract) {
+  return descriptionOf(contract) !== undefined;
 }
 
 /**
@@ -62,12 +68,13 @@ export function contractSummary(contract) {
     const stops = await stopsInForce(contract);
     const version = el('span.soft', phrase('contracts.version', { version: shownSchema(contract)?.version }));
     const state = stops.length > 0 ? badge('bad', t('contracts.stopped')) : badge('good', t('contracts.running'));
-    const coming = session.versions?.coming.find(({ name }) => name === contract);
+    const versions = isBuiltIn(contract) ? null : await readVersions(contract);
+    const code = versions?.versions.at(-1)?.code;
     return [
       el('p', descriptionOf(contract) ?? t('contracts.ofApplication')),
-      el('div.row', version, state),
+      el('div.row', version, code && short(code), state),
       stops,
-      coming && el('p', phrase('contracts.coming', { version: coming.version, height: number(coming.height) })),
+      versions && versionsUnderWay(versions),
     ];
   });
 }
@@ -77,11 +84,27 @@ async function contractCard(contract) {
   return card(link(`contracts/${contract}`, contract), await contractSummary(contract));
 }
 
+/**
+ * A contract whose first version is decided.
+ * @param {string} contract
+ */
+async function comingCard(contract) {
+  const summary = await live(async () => {
+    const versions = await readVersions(contract);
+    const isInForce = versions !== null && versions.versions.length > 0;
+    return isInForce ? link(`contracts/${contract}`, t('contracts.running')) : versions && versionsUnderWay(versions);
+  });
+  return card(contract, summary);
+}
+
 /** @returns {Promise<Screen>} */
 export async function contractsScreen() {
   const names = [...session.client.contracts.keys()];
-  const ofApplication = names.filter((name) => !descriptionOf(name));
-  const builtIn = names.filter((name) => descriptionOf(name));
+  const ofApplication = names.filter((name) => !isBuiltIn(name));
+  const builtIn = names.filter(isBuiltIn);
   const cards = await Promise.all([...ofApplication, ...builtIn].map(contractCard));
-  return { title: t('contracts.title'), content: el('div.tiles', cards) };
+  const firstVersions = (session.versions?.coming ?? []).filter(({ name, code }) => code && !names.includes(name));
+  const newCards = await Promise.all(firstVersions.map(({ name }) => comingCard(name)));
+  const release = isGovernor() && el('p', link('release', t('release.title')));
+  return { title: t('contracts.title'), content: [release, el('div.tiles', newCards, cards)] };
 }

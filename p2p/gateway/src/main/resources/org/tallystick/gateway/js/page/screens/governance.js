@@ -6,12 +6,14 @@ import { card, disclosure, el, facts, lines, link, note } from '../elements.js';
 import { duration, number, time } from '../formats.js';
 import { send } from '../forms.js';
 import { isSameJson } from '../proofs.js';
+import { proposedRelease } from '../releases.js';
 import { isGovernor, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
 import { ABSENT, accountLink, accountLinks, fields, sentence } from '../values.js';
 
 /** @import { ContractRecord } from '../../../tallystick.js' */
 /** @import { Child } from '../elements.js' */
+/** @import { ReleaseReview } from '../releases.js' */
 /** @import { Screen } from '../router.js' */
 
 /** @typedef {{contract: string, call: string}} EncodedCall */
@@ -30,6 +32,7 @@ import { ABSENT, accountLink, accountLinks, fields, sentence } from '../values.j
  * @typedef {object} Preview
  * @property {string} [obstacle] why it cannot run
  * @property {string[]} warnings
+ * @property {ReleaseReview[]} releases
  * @property {{path: string, before?: string, after?: string}[]} changes of the state, as Java prints records
  */
 
@@ -151,6 +154,11 @@ function votesSoFar(open, threshold) {
   ];
 }
 
+/** @param {ContractRecord} call */
+function releasesCode({ contract, name, value }) {
+  return contract === 'registry' && name === 'Release' && value.code != null;
+}
+
 /**
  * @param {OpenProposal} open
  * @param {number} threshold
@@ -162,7 +170,10 @@ async function proposalCard(open, threshold, result) {
   const calls = await Promise.all(open.proposal.calls.map(decodeProposed));
   return card(
     phrase('proposal.title', { proposer: accountLink(open.approvals[0]) }),
-    calls.map((call) => el('div.lead', sentence(call, { whole: true }))),
+    calls.map((call) => [
+      el('div.lead', sentence(call, { whole: true })),
+      releasesCode(call) && proposedRelease(call.value, preview.releases, result),
+    ]),
     reason && el('p', el('q', el('bdi', reason))),
     Number(atHeight) > 0 && el('p', phrase('proposal.fromBlock', { height: number(atHeight) })),
     preview.obstacle && note('bad', phrase('proposal.obstacle', { obstacle: preview.obstacle })),
@@ -181,6 +192,7 @@ function governorsCard({ governors, threshold, delayMs }) {
     lines(governors.map(({ account }) => accountLink(account))),
     el('p.soft', phrase('governance.threshold', { threshold })),
     Number(delayMs) > 0 && el('p.soft', phrase('governance.delay', { duration: duration(delayMs) })),
+    isGovernor() && el('p', link('release', t('release.title'))),
   );
 }
 

@@ -1,0 +1,134 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.registry.RegistryContract.UploadPart;
+import org.tallystick.gateway.internal.reply.Documents.JarForm;
+import org.tallystick.gateway.internal.reply.Documents.PackageList;
+import org.tallystick.gateway.internal.reply.Documents.PackagedCode;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.ContractJar;
+import org.tallystick.internal.code.InvalidCodeException;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Hash;
+
+/**
+ * Turns a governor's jar into the code that a release uploads, and reviews it. Nothing is kept or sent to the ledger.
+ *
+ * <p>Packaging runs the constructors of the jar's contracts, after the check and under the brake. So the route serves one
+ * account only: the governor whose approval this node takes as consent to run code anyway.
+ */
+public final class PackageRoute {
+    public static final String PATH = "/v1/packages";
+
+    /** The most bytes in a request. */
+    public static final int MAX_BODY_BYTES = 8 << 20;
+
+    private static final int MAX_CONTRACTS = 16;
+    private static final String JAR = "jar";
+    private static final String SETTINGS = "settings";
+
+    private final Ledger ledger;
+
+    public PackageRoute(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    public Route route() {
+        return Route.post(PATH)
+                .id("packageJar")
+                .summary("The code of the contracts in a jar, with its review; only for this node's own governor")
+                .query("language", "compare")
+                .accepts(JarForm.class)
+                .access(RouteAccess.SIGNED_IN_CLIENT)
+                .on(RouteWorker.PACKAGING)
+                .answerJson(PackageList.class, this::packageJar);
+    }
+
+    private PackageList packageJar(AuthorizedRequest request) throws MalformedException {
+        requireOwnGovernor(request.reader().orElseThrow());
+        Locale language = ReleaseRoutes.languageOf(request);
+        Optional<ContractCode> compared =
+                request.parameters().find("compare").map(Hash::fromHex).map(hash -> ReleaseRoutes.code(ledger, hash));
+        Map<String, FormPart> form = request.takeForm(2);
+        if (!form.containsKey(JAR) || !Set.of(JAR, SETTINGS).containsAll(form.keySet())) {
+            throw HttpProblem.malformed("the form has the part jar, and may have the part settings");
+        }
+        List<String> problems = new ArrayList<>();
+        List<PackagedCode> packaged = new ArrayList<>();
+        for (ContractCode code : codeIn(form, compared.map(ContractCode::mainClass), problems)) {
+            packaged.add(new PackagedCode(
+                    ReleaseRoutes.document(
+                            ledger.governance().review(code, language).join(), Optional.of(code)),
+                    compared.map(ofLedger -> ofLedger.differencesFrom(code)),
+                    compared.isPresent() ? Optional.empty() : Optional.of(code.encode())));
+        }
+        int partBytes = UploadPart.roomIn(ledger.config().parameters());
+        return new PackageList(packaged, problems, partBytes);
+    }
+
+    private void requireOwnGovernor(AccountId reader) {
+        boolean governs = ledger.config()
+                .governance()
+                .flatMap(governance -> governance.find(reader))
+                .isPresent();
+        if (!governs || !ledger.governance().ownGovernor().equals(Optional.of(reader))) {
+            throw new HttpProblem(
+                    HttpStatus.FORBIDDEN,
+                    "NOT_OWN_GOVERNOR",
+                    "packaging runs the jar's constructors, so a node does it only for its own governor");
+        }
+    }
+
+    /**
+     * The code of each contract that can be packaged; what is wrong with the others is added to the problems.
+     *
+     * @param only the one main class that is wanted
+     */
+    private static List<ContractCode> codeIn(Map<String, FormPart> form, Optional<String> only, List<String> problems)
+            throws MalformedException {
+        ContractJar jar;
+        Map<String, String> settings = new HashMap<>();
+        try {
+            jar = ContractJar.read(form.get(JAR).content());
+            if (form.containsKey(SETTINGS)) {
+                JsonNode json = JsonText.parse(form.get(SETTINGS).content().toArray());
+                json.members()
+                        .forEach((name, fields) ->
+                                settings.put(jar.contract(name), JsonText.compact(JsonText.valueOf(fields))));
+            }
+        } catch (InvalidCodeException e) {
+            problems.addAll(e.problems());
+            return List.of();
+        }
+        List<String> mainClasses = only.map(List::of).orElse(jar.contracts());
+        if (mainClasses.size() > MAX_CONTRACTS) {
+            problems.add("the jar has " + mainClasses.size() + " contracts; at most " + MAX_CONTRACTS + " are packaged");
+            return List.of();
+        }
+        List<ContractCode> codes = new ArrayList<>();
+        for (String mainClass : mainClasses) {
+            try {
+                codes.add(CodePackager.ofJar(jar, mainClass, Optional.ofNullable(settings.get(mainClass))));
+            } catch (InvalidCodeException e) {
+                String simpleName = mainClass.substring(mainClass.lastIndexOf('.') + 1);
+                e.problems().forEach(problem -> problems.add(simpleName + ": " + problem));
+            }
+        }
+        return codes;
+    }
+}

@@ -1,0 +1,148 @@
+package org.tallystick.gateway.internal.routes;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.gateway.internal.reply.Documents.ComingVersion;
+import org.tallystick.gateway.internal.reply.Documents.MissingCode;
+import org.tallystick.gateway.internal.reply.Documents.ReleaseReview;
+import org.tallystick.gateway.internal.reply.Documents.VersionList;
+import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+
+/** The versions of contracts, and their code. None of it runs here. */
+public final class ReleaseRoutes {
+    /** Of every entry, so that a jar does not depend on when it was asked for. */
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+    private final Ledger ledger;
+
+    public ReleaseRoutes(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                read("/v1/contracts/{contract}/versions")
+                        .id("listVersions")
+                        .summary("The versions that are or were in force, the coming one, and whether this node runs it")
+                        .answerJson(VersionList.class, this::versions),
+                read("/v1/code/{hash}")
+                        .id("getCode")
+                        .summary("Encoded code that is uploaded, coming or in force; its SHA-256 is the hash")
+                        .answerBytes(request -> code(request).encode()),
+                read("/v1/code/{hash}/jar")
+                        .id("getCodeAsJar")
+                        .summary("The class files of that code as a jar")
+                        .answerBytes(request -> asJar(code(request))));
+    }
+
+    private static Route.RouteBuilder read(String path) {
+        return Route.get(path).access(RouteAccess.ALL).on(RouteWorker.BLOCKS);
+    }
+
+    private VersionList versions(AuthorizedRequest request) {
+        ContractId contract = new ContractId(request.parameters().get("contract"));
+        List<Versions.InForce> versions = ledger.state().versions(contract).join();
+        Optional<ComingVersion> coming = comingRelease(contract).map(this::withProgress);
+        if (versions.isEmpty() && coming.isEmpty()) {
+            throw HttpProblem.notFound("version of a contract " + contract);
+        }
+        Optional<MissingCode> missing = missingVersions(ledger.health())
+                .filter(version -> version.name().equals(contract.name()))
+                .map(version -> new MissingCode(version.version(), version.awaitsConsent(), version.suggestion()))
+                .findFirst();
+        return new VersionList(versions, coming, missing);
+    }
+
+    private Optional<Release> comingRelease(ContractId contract) {
+        if (!ledger.genesis().lists(RegistryContract.ID)) {
+            return Optional.empty();
+        }
+        return ledger.query(new RegistryContract.AllVersions()).join().coming().stream()
+                .filter(release -> release.name().equals(contract.name()))
+                .findFirst();
+    }
+
+    private ComingVersion withProgress(Release release) {
+        List<PublicKey> carriers = ledger.query(new RegistryContract.ProgressOf(release.name()))
+                .join()
+                .carriers();
+        ValidatorSet validators = ledger.config().validators();
+        List<String> announcedBy = validators.validators().stream()
+                .filter(validator -> carriers.contains(validator.key()))
+                .map(Validator::name)
+                .toList();
+        return new ComingVersion(release.version(), release.code(), release.height(), announcedBy, validators.quorum());
+    }
+
+    private static Stream<Health.MissingVersion> missingVersions(Health health) {
+        if (health instanceof Health.Running running) {
+            return running.warnings().stream()
+                    .filter(Health.MissingVersion.class::isInstance)
+                    .map(Health.MissingVersion.class::cast);
+        }
+        return health instanceof Health.Stalled stalled
+                        && stalled.report() instanceof Health.StallReport.VersionNeeded needed
+                ? Stream.of(needed.missing())
+                : Stream.empty();
+    }
+
+    private ContractCode code(AuthorizedRequest request) {
+        return code(ledger, Hash.fromHex(request.parameters().get("hash")));
+    }
+
+    static ContractCode code(Ledger ledger, Hash hash) {
+        return ledger.governance().code(hash).join().orElseThrow(() -> HttpProblem.notFound("code " + hash));
+    }
+
+    /** The names of classes have no slashes or empty parts, so no entry can lead out of a folder. */
+    private static Bytes asJar(ContractCode code) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, Bytes> classFile : code.classes().entrySet()) {
+                ZipEntry entry = new ZipEntry(classFile.getKey().replace('.', '/') + ".class");
+                entry.setTimeLocal(ENTRY_TIME);
+                jar.putNextEntry(entry);
+                jar.write(classFile.getValue().toArray());
+            }
+        }
+        return Bytes.wrap(bytes.toByteArray());
+    }
+
+    static Locale languageOf(AuthorizedRequest request) {
+        return Locale.forLanguageTag(request.parameters().find("language").orElse("en"));
+    }
+
+    /** @param code empty if the ledger lacks it */
+    static ReleaseReview document(Preview.CodeReview review, Optional<ContractCode> code) {
+        Release release = review.release();
+        return new ReleaseReview(
+                release.name(),
+                release.version(),
+                release.code().orElseThrow(),
+                code.map(found -> found.encode().size()),
+                review.difference(),
+                review.problems());
+    }
+}

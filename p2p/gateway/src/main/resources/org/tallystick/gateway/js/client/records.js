@@ -1,0 +1,101 @@
+// Reads the calls, events, reasons and rows in proofs, with schemas that are trusted.
+import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
+import { check } from './errors.js';
+import { decode, decodeCall, encode } from './values.js';
+
+/** @import { EncodedRecord } from './claims.js' */
+/** @import { Proof } from './proofs.js' */
+/** @import { ContractRecord, Schema } from './values.js' */
+
+/** @typedef {(contract: string) => Promise<Schema | undefined>} SchemaSource gives only schemas that are trusted */
+
+/** The contract whose calls are other calls. */
+export const BATCH = 'batch';
+
+/**
+ * The schema that a verified proof has of some version of a contract. A name never changes its meaning, so any version
+ * that has a name reads it rightly.
+ * @param {Pick<Proof, 'values'>} proof
+ * @param {string} contract
+ * @returns {Schema | undefined}
+ */
+export function provenSchema({ values }, contract) {
+  const keyOfAVersion = new RegExp(`^${toHex(utf8('v'))}[0-9a-f]{8}${toHex(utf8(contract))}$`);
+  const value = values.find(({ space, key }) => space === '' && keyOfAVersion.test(key))?.value;
+  return value ? JSON.parse(fromUtf8(value)) : undefined;
+}
+
+/**
+ * @param {Schema} schema
+ * @param {EncodedRecord} record
+ * @returns {ContractRecord | undefined} undefined if the schema does not describe it
+ */
+function tryToDecode(schema, { contract, name, data }) {
+  try {
+    return name ? { contract, name, value: decode(schema, { type: name }, data) } : decodeCall(schema, data);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * @param {EncodedRecord} record without a name for a call, whose bytes begin with its name
+ * @param {SchemaSource[]} sources each is asked only if those before it do not describe the record
+ * @returns {Promise<ContractRecord>} with its bytes as `encoded` if no schema describes them
+ */
+export async function decodeRecord(record, sources) {
+  for (const source of sources) {
+    const schema = await source(record.contract);
+    const decoded = schema && tryToDecode(schema, record);
+    if (decoded) {
+      return decoded;
+    }
+  }
+  return { contract: record.contract, name: record.name, encoded: toHex(record.data) };
+}
+
+/**
+ * @param {ContractRecord} call of a transaction
+ * @param {SchemaSource[]} sources
+ * @returns {Promise<{call: ContractRecord}[] | undefined>} undefined unless it is a call of the contract `batch`
+ */
+export async function decodeParts({ contract, name, value }, sources) {
+  if (contract !== BATCH || !value) {
+    return undefined;
+  }
+  /** @type {{contract: string, call: string}[]} */
+  const encoded = name === 'Batch' ? value.calls : [value];
+  const records = encoded.map((part) => ({ contract: part.contract, name: '', data: fromHex(part.call) }));
+  return Promise.all(records.map(async (record) => ({ call: await decodeRecord(record, sources) })));
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} tableName
+ */
+function tableOf({ contract, tables }, tableName) {
+  const table = tables.find(({ name }) => name === tableName);
+  check(table, `${contract} has the tables ${tables.map(({ name }) => name).join(', ')}`);
+  return table;
+}
+
+/**
+ * The key of a row in the contract's state, in hexadecimal.
+ * @param {Schema} schema
+ * @param {string} tableName
+ * @param {unknown} key
+ */
+export function rowKey(schema, tableName, key) {
+  const table = tableOf(schema, tableName);
+  const tableNumber = schema.tables.indexOf(table) + 1; // table 0 belongs to the library
+  return toHex(join(tableNumber, encode(schema, table.key, key, 'key')));
+}
+
+/**
+ * @param {Schema} schema
+ * @param {string} tableName
+ * @param {Uint8Array} value of a row
+ */
+export function rowValue(schema, tableName, value) {
+  return decode(schema, tableOf(schema, tableName).value, value);
+}

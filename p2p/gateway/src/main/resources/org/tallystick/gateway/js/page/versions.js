@@ -1,0 +1,81 @@
+// The versions of a contract: those that are or were in force, the coming one, and whether this node runs it.
+import { live, output } from './actions.js';
+import { card, el, facts, lines, note, quotedNames } from './elements.js';
+import { number } from './formats.js';
+import { downloadButton } from './releases.js';
+import { read } from './session.js';
+import { phrase, t } from './texts.js';
+
+/** @import { Child } from './elements.js' */
+
+/**
+ * @typedef {object} VersionList
+ * @property {{name: string, version: number, code?: string, since: string}[]} versions the oldest first
+ * @property {{version: number, code?: string, height: string, announcedBy: string[], quorum: number}} [coming]
+ * @property {{version: number, awaitsConsent: boolean, detail: string}} [missing] a version that this node will not run
+ */
+
+/**
+ * @param {string} contract
+ * @returns {Promise<VersionList | null>} null for a reader who may not see them
+ */
+export function readVersions(contract) {
+  return read(`contracts/${contract}/versions`).catch(() => null);
+}
+
+/** @param {NonNullable<VersionList['missing']>} missing */
+function missingNote({ version, awaitsConsent, detail }) {
+  const sentence = awaitsConsent
+    ? phrase('versions.noConsent', { version })
+    : phrase('versions.cannotRun', { version });
+  return note('warn', el('p', sentence), el('small', { lang: 'en' }, detail));
+}
+
+/**
+ * What is under way: the coming version with who has announced it, and this node's consent.
+ * @param {VersionList} list
+ * @returns {Child}
+ */
+export function versionsUnderWay({ coming, missing }) {
+  if (!coming) {
+    return missing && missingNote(missing);
+  }
+  const { version, code, height, announcedBy, quorum } = coming;
+  const tally = { validators: quotedNames(announcedBy), count: announcedBy.length, quorum };
+  return [
+    Number(height) > 0
+      ? el('p', phrase('contracts.coming', { version, height: number(height) }))
+      : el('p', phrase('versions.coming', { version })),
+    code && facts([t('release.hash'), el('code', code)]),
+    announcedBy.length > 0
+      ? el('p', phrase('versions.announced', tally))
+      : el('p', phrase('versions.unannounced', { quorum })),
+    missing ? missingNote(missing) : el('p', t('versions.consents')),
+  ];
+}
+
+/**
+ * @param {VersionList['versions']} versions
+ * @param {HTMLElement} result
+ */
+function history(versions, result) {
+  const items = versions.toReversed().map(({ name, version, code, since }, index) => [
+    el('p', phrase('versions.since', { version, height: number(since) })),
+    code && el('p', el('code', code)),
+    code && index === 0 && el('div.row', downloadButton({ name, version, code }, result)), // older code is not kept
+  ]);
+  return lines(items);
+}
+
+/**
+ * A card with every version that is or was in force, the latest first.
+ * @param {string} contract
+ */
+export async function versionsCard(contract) {
+  const result = output();
+  const region = await live(async () => {
+    const list = await readVersions(contract);
+    return list && card(t('versions.title'), history(list.versions, result));
+  });
+  return [region, result];
+}
