@@ -19,6 +19,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.governance.Readiness;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.code.CodePackager;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Evidence;
@@ -136,6 +137,12 @@ public interface LedgerGovernance {
      * @return completes when the consent is on the disk
      */
     CompletableFuture<Void> acceptCode(Hash hash);
+
+    /**
+     * The governor whose approval of a release this node takes as its operator's consent; see {@link LedgerBuilder#governor}.
+     * Empty if there is none. It may have left the governors since.
+     */
+    Optional<AccountId> ownGovernor();
 
     /** Runs the calls of a proposal on the state after the last final block, without any effect on the ledger. */
     CompletableFuture<Preview> preview(Proposal proposal, Locale reader);

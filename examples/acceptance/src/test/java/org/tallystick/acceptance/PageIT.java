@@ -59,6 +59,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.projection.Grants;
+import org.tallystick.projection.Pets;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 import org.tallystick.proof.ErasureReceipts;
@@ -87,7 +88,7 @@ class PageIT extends InBrowser {
         SqlProjection lists = SqlProjection.embedded(directory);
         gateway = HttpGateway.listen("127.0.0.1", port);
         publicScopes.forEach(gateway::publicScope);
-        ledger = Town.node(directory)
+        ledger = Town.node(directory, new Pets())
                 .attachments(attachments, attachments)
                 .service(lists)
                 .service(gateway)
@@ -232,6 +233,11 @@ class PageIT extends InBrowser {
         see(second, "No open proposals");
         go(first, "contracts");
         see(first, "Reason: audit.");
+    }
+
+    @Test
+    void aContractIsReleasedFromAJarAndItsOldEventsStayReadable() throws Exception {
+        new ReleaseScreens(this, ledger, as(MUNICIPALITY), signIn(visitor("nl", 360), FOUNDATION)).play();
     }
 
     @Test
@@ -407,7 +413,7 @@ class PageIT extends InBrowser {
         see(page, "lost later");
         ledger.close();
         directory = directory.resolve("restored");
-        try (Ledger restored = Town.node(directory).open()) {
+        try (Ledger restored = Town.node(directory, new Pets()).open()) {
             Town.call(restored, Town.grant(1, 1, "instead"));
         }
         open(gateway.uri().getPort());

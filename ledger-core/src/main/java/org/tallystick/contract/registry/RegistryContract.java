@@ -26,6 +26,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
 
@@ -69,6 +70,14 @@ public final class RegistryContract extends RecordContract {
 
         /** The most bytes in a part. */
         public static final int MAX_BYTES = 60 << 10;
+
+        /** Room in a transaction for all but the part: the other fields, and the signatures of an account with many keys. */
+        private static final int FRAME_BYTES = 2_560;
+
+        /** The most bytes in a part that fits a transaction of a ledger. */
+        public static int roomIn(Parameters parameters) {
+            return Math.min(MAX_BYTES, parameters.maxTransactionBytes() - FRAME_BYTES);
+        }
 
         /** Checks the bounds. */
         public UploadPart {

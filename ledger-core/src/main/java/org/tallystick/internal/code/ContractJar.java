@@ -86,7 +86,7 @@ public final class ContractJar {
     }
 
     /** The binary name of the one contract with a binary or simple name. */
-    String contract(String name) {
+    public String contract(String name) {
         List<String> named = contracts.contains(name)
                 ? List.of(name)
                 : contracts.stream().filter(type -> isNamed(type, name)).toList();

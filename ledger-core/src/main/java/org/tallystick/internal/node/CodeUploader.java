@@ -17,9 +17,6 @@ import org.tallystick.model.Hash;
 
 /** Sends code to the registry, one part after the other, from where an earlier attempt of the same governor has ended. */
 final class CodeUploader {
-    /** Room in a transaction for all but the part: the other fields, and the signatures of an account with many keys. */
-    private static final int FRAME_BYTES = 2_560;
-
     private final Ledger ledger;
     private final AccountClient governor;
     private final Bytes encoded;
@@ -64,7 +61,7 @@ final class CodeUploader {
         if (offset == encoded.size()) {
             return CompletableFuture.completedFuture(null);
         }
-        int room = Math.min(UploadPart.MAX_BYTES, ledger.config().parameters().maxTransactionBytes() - FRAME_BYTES);
+        int room = UploadPart.roomIn(ledger.config().parameters());
         int length = Math.min(room, encoded.size() - offset);
         return send(new UploadPart(hash, encoded.size(), offset, encoded.slice(offset, length)))
                 .thenCompose(sent -> sendFrom(offset + length));

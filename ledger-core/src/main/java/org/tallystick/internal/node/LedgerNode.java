@@ -267,6 +267,11 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     }
 
     @Override
+    public Optional<AccountId> ownGovernor() {
+        return owner.consent().governor();
+    }
+
+    @Override
     public CompletableFuture<Void> acceptCode(Hash hash) {
         return owner.acceptCode(Objects.requireNonNull(hash, "hash"));
     }

@@ -211,6 +211,10 @@ public final class NodeSupervisor {
         }
     }
 
+    OperatorConsent consent() {
+        return code.consent();
+    }
+
     /** Notes the operator's consent to code, and replaces a node that has stopped for lack of it. */
     CompletableFuture<Void> acceptCode(Hash hash) {
         return pauses.ask(() -> CompletableFuture.runAsync(() -> code.consent().accept(hash, node.store()), care)

@@ -62,6 +62,10 @@ final class OperatorConsent {
         accepted.add(code); // also for a store that replaces a damaged one
     }
 
+    Optional<AccountId> governor() {
+        return governor;
+    }
+
     boolean hasAccepted(Hash code) {
         return accepted.contains(code);
     }

@@ -31,10 +31,7 @@ import org.tallystick.api.Projection.Filter;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
-import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit.DataClass;
-import org.tallystick.contract.RecordContract;
-import org.tallystick.contract.StateMap;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
@@ -43,7 +40,6 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
-import org.tallystick.model.MaxBytes;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.LongRun;
@@ -52,7 +48,6 @@ import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** What holds in every database. */
 @Timeout(240)
-@SuppressWarnings("SameNameButDifferent") // two versions of a contract
 abstract class ProjectionContract implements DerivedRowsContract {
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -405,33 +400,16 @@ abstract class ProjectionContract implements DerivedRowsContract {
         }
     }
 
-    public static final class Pets extends RecordContract {
-        public record Dog(int age) implements Call<Void> {}
-
-        Pets() {
-            super("pets", 1);
-            StateMap<Long, Dog> all = lookup("all", Long.class, Dog.class);
-            act(Dog.class, (dog, context) -> all.put(context, 1L, dog));
-        }
-    }
-
-    public static final class MorePets extends RecordContract {
-        public sealed interface Pet {}
-
-        public record Dog(int age) implements Call<Void>, Pet {}
-
-        public record Cat(@MaxBytes(9) String age, int blockHeight) implements Call<Void>, Pet {}
-
-        MorePets() {
-            super("pets", 2);
-            StateMap<Long, Pet> all = lookup("all", Long.class, Pet.class);
-            act(Dog.class, (dog, context) -> all.put(context, 1L, dog));
-            act(Cat.class, (cat, context) -> all.put(context, 2L, cat));
-        }
+    /** What both versions of {@link Pets} wrote, in the columns that a database has when it has followed the release. */
+    private void assertPets(String prefix) throws SQLException {
+        assertThat(sql("select kennel, record_type, age, age_2, block_height_2 from " + prefix + "pets_all order by 1"))
+                .containsExactly("NORTH Dog 3 null null", "SOUTH Cat null old 4");
+        assertThat(sql("select cents, fee from " + prefix + "pets_paid_events")).containsExactly("30000 5");
+        assertThat(sql("select name from " + prefix + "other_events")).isEmpty();
     }
 
     @Test
-    void aNewVersionAddsColumnsAndKeepsNamesAndRows() throws Exception {
+    void aNewVersionAddsColumnsAndKeepsNamesAndRowsAlsoForALaterDatabase() throws Exception {
         try (Ledger ledger = Town.node(directory, new Pets())
                 .contract(new MorePets())
                 .service(SqlProjection.into(source()))
@@ -442,14 +420,19 @@ abstract class ProjectionContract implements DerivedRowsContract {
             await().until(() -> ledger.state().schemas().get("pets").schema().version() == 2);
             call(ledger, new MorePets.Cat("old", 4));
             inStep(ledger);
-            assertThat(sql("select record_type, age, age_2, block_height_2 from ledger_pets_all order by id"))
-                    .containsExactly("Dog 3 null null", "Cat null old 4");
+            assertPets("ledger_");
             for (String age : List.of("3", "old")) { // one path, with another type in each record
                 List<Filter> where = List.of(new Filter("value.age", Comparison.EQ, age));
                 Selection pets = new Selection(
                         new ContractId("pets"), "all", where, Optional.empty(), false, Optional.empty(), 9);
                 assertThat(inStep(ledger).list(pets).rows()).hasSize(1);
             }
+        }
+        try (Ledger ledger = Town.node(directory, new Pets())
+                .service(SqlProjection.into(source()).prefix("later_"))
+                .open()) {
+            inStep(ledger);
+            assertPets("later_");
         }
     }
 }

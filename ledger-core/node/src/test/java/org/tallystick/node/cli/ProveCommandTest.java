@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Notebook;
@@ -34,10 +37,10 @@ class ProveCommandTest {
     static void writeAPage() {
         cluster = LocalCluster.in(directory)
                 .validators(1)
-                .governors()
+                .governors("Board")
                 .contract(new Notebook())
                 .found();
-        Ledger ledger = cluster.start(0);
+        Ledger ledger = cluster.start(0, builder -> builder.contract(new Bell()));
         NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
         node = new RunningNode(ledger, settings);
         transaction = ledger.account(cluster.accountKey("author"))
@@ -81,6 +84,34 @@ class ProveCommandTest {
         prove("page.proof notebook ReadPage page=7", Exit.OK);
 
         assertThat(check("page.proof")).contains("the table pages", "seventh", "Verdict: the facts above are proven.");
+    }
+
+    /** A contract that the genesis does not have. */
+    public static final class Bell extends RecordContract {
+        public record Ring(long times) implements Call<Void> {}
+
+        public Bell() {
+            super("bell", 1);
+            act(Ring.class, (ring, context) -> {});
+        }
+    }
+
+    @Test
+    void aReleasedContractIsReadWithTheProofOfItsSchema() throws IOException {
+        cluster.release(new Bell());
+        Hash rung = node.ledger()
+                .account(cluster.accountKey("author"))
+                .call(new Bell.Ring(3))
+                .join()
+                .receiptOrThrow()
+                .transactionId();
+
+        assertThat(prove("bell.proof " + rung.toHex(), Exit.OK)).contains("bell.proof.schemas");
+        assertThat(check("bell.proof")).contains("Ring[times=3]");
+
+        Path schemas = directory.resolve("bell.proof.schemas");
+        Files.writeString(schemas, Files.readString(schemas, ISO_8859_1).replace("times", "euros"), ISO_8859_1);
+        assertThat(check("bell.proof")).contains("13 bytes", "proves nothing").doesNotContain("euros");
     }
 
     @Test

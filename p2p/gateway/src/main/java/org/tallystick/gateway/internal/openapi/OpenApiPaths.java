@@ -63,7 +63,7 @@ final class OpenApiPaths {
                 .and("security", security)
                 .and("parameters", parameters(typed.path(), route.query()));
         boolean takesForm = route.description().expansion().equals(Optional.of(ContractMember.PERSONAL_RECORD))
- || route.description().requestBody().equals(Optional.of(JarForm.class));
+                || route.description().requestBody().equals(Optional.of(JarForm.class));
         String mediaType = takesForm ? MediaTypes.FORM : MediaTypes.JSON;
         typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(mediaType, schema)));
         operation.and("responses", responses(route.description(), typed.answer()));

@@ -174,7 +174,7 @@ public final class Documents {
             Optional<String> obstacle,
             List<Preview.ValueChange> changes,
             List<String> warnings,
-            List<ReleaseReview> releases) {}
+            List<ReviewDocument> releases) {}
 
     // Releases
 
@@ -185,8 +185,13 @@ public final class Documents {
      * @param difference from the version in force, in words
      * @param problems why its release would revert, or this node would not load it
      */
-    public record ReleaseReview(
-            String name, int version, Hash code, Optional<Integer> size, List<String> difference, List<String> problems) {}
+    public record ReviewDocument(
+            String name,
+            int version,
+            Hash code,
+            Optional<Integer> size,
+            List<String> difference,
+            List<String> problems) {}
 
     /** A form with a jar, and with JSON that gives the settings of contracts by the names of their classes. */
     @SuppressWarnings("ArrayRecordComponent") // it only describes the form, and a byte[] is a file there
@@ -201,7 +206,7 @@ public final class Documents {
     public record PackageList(List<PackagedCode> contracts, List<String> problems, int partBytes) {}
 
     /** One of them: with its {@code differences} from code on the ledger if those were asked for, or else its bytes. */
-    public record PackagedCode(ReleaseReview review, Optional<List<String>> differences, Optional<Bytes> encoded) {}
+    public record PackagedCode(ReviewDocument review, Optional<List<String>> differences, Optional<Bytes> encoded) {}
 
     /** The versions that are or were in force, the oldest first; the coming one; and one that this node will not run. */
     public record VersionList(

@@ -16,7 +16,7 @@ import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.reply.Documents.PreviewDocument;
 import org.tallystick.gateway.internal.reply.Documents.QueryAnswer;
-import org.tallystick.gateway.internal.reply.Documents.ReleaseReview;
+import org.tallystick.gateway.internal.reply.Documents.ReviewDocument;
 import org.tallystick.gateway.internal.reply.Documents.SchemaList;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -121,9 +121,12 @@ public final class ContractRoutes {
                 .flatMap(change -> change.warnings().stream())
                 .map(warning -> warning.message())
                 .toList();
-        List<ReleaseReview> releases = preview.releases().stream()
+        List<ReviewDocument> releases = preview.releases().stream()
                 .map(review -> ReleaseRoutes.document(
-                        review, review.release().code().flatMap(hash -> ledger.governance().code(hash).join())))
+                        review,
+                        review.release()
+                                .code()
+                                .flatMap(hash -> ledger.governance().code(hash).join())))
                 .toList();
         return new PreviewDocument(preview.sentences(), preview.obstacle(), preview.changes(), warnings, releases);
     }

@@ -117,7 +117,8 @@ public final class PackageRoute {
         }
         List<String> mainClasses = only.map(List::of).orElse(jar.contracts());
         if (mainClasses.size() > MAX_CONTRACTS) {
-            problems.add("the jar has " + mainClasses.size() + " contracts; at most " + MAX_CONTRACTS + " are packaged");
+            problems.add(
+                    "the jar has " + mainClasses.size() + " contracts; at most " + MAX_CONTRACTS + " are packaged");
             return List.of();
         }
         List<ContractCode> codes = new ArrayList<>();

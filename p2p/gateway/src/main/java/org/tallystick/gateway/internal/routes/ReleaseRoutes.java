@@ -18,7 +18,7 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.gateway.internal.reply.Documents.ComingVersion;
 import org.tallystick.gateway.internal.reply.Documents.MissingCode;
-import org.tallystick.gateway.internal.reply.Documents.ReleaseReview;
+import org.tallystick.gateway.internal.reply.Documents.ReviewDocument;
 import org.tallystick.gateway.internal.reply.Documents.VersionList;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -45,7 +45,8 @@ public final class ReleaseRoutes {
         return List.of(
                 read("/v1/contracts/{contract}/versions")
                         .id("listVersions")
-                        .summary("The versions that are or were in force, the coming one, and whether this node runs it")
+                        .summary(
+                                "The versions that are or were in force, the coming one, and whether this node runs it")
                         .answerJson(VersionList.class, this::versions),
                 read("/v1/code/{hash}")
                         .id("getCode")
@@ -135,9 +136,9 @@ public final class ReleaseRoutes {
     }
 
     /** @param code empty if the ledger lacks it */
-    static ReleaseReview document(Preview.CodeReview review, Optional<ContractCode> code) {
+    static ReviewDocument document(Preview.CodeReview review, Optional<ContractCode> code) {
         Release release = review.release();
-        return new ReleaseReview(
+        return new ReviewDocument(
                 release.name(),
                 release.version(),
                 release.code().orElseThrow(),

@@ -1,0 +1,95 @@
+package org.tallystick.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.acceptance.InBrowser.see;
+import static org.tallystick.acceptance.PageIT.go;
+import static org.tallystick.acceptance.PageIT.press;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import java.io.IOException;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.model.Hash;
+import org.tallystick.projection.ClockPets;
+import org.tallystick.projection.Jars;
+import org.tallystick.projection.MorePets;
+import org.tallystick.projection.Pets;
+import org.tallystick.projection.Town;
+
+/**
+ * Two governors release version 2 of {@link Pets} on the page.
+ *
+ * @param proposer of the node's own governor, in English on a desktop
+ * @param voter of the other governor, in Dutch on a phone
+ */
+record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page voter) {
+    private static void choose(Page page, Class<?> contract) throws IOException {
+        page.setInputFiles("[type=file]", new FilePayload("app.jar", "application/java-archive", Jars.of(contract)));
+    }
+
+    void play() throws IOException {
+        Hash paid = Town.call(ledger, new Pets.Dog(3)).transactionId();
+        String hash = LedgerGovernance.codeOf(new MorePets()).hash().toHex();
+        propose(hash);
+        compare(hash);
+        approve(hash);
+        readWhatVersionOneWrote(paid, hash);
+    }
+
+    private void propose(String hash) throws IOException {
+        go(proposer, "release");
+        choose(proposer, ClockPets.class);
+        press(proposer, "Check the jar");
+        see(proposer, "ClockPets.java:");
+        assertThat(proposer.innerText("main")).doesNotContain("Upload and propose");
+        browser.inspect(proposer, "release-refused");
+        choose(proposer, MorePets.class);
+        press(proposer, "Check the jar");
+        see(proposer, hash);
+        see(proposer, "The enum Kennel gets SOUTH.");
+        browser.inspect(proposer, "release-checked");
+        press(proposer, "Upload and propose");
+        see(proposer, "made a proposal");
+    }
+
+    private void compare(String hash) throws IOException {
+        go(proposer, "governance");
+        see(proposer, hash);
+        browser.inspect(proposer, "release-proposal");
+        proposer.getByText("Compare with your own build").click();
+        see(proposer, "Build the reviewed source");
+        choose(proposer, MorePets.class);
+        press(proposer, "Compare");
+        see(proposer, "Your build is exactly this code.");
+        go(voter, "code/" + hash);
+        choose(voter, MorePets.class);
+        press(voter, "Vergelijk");
+        see(voter, "alleen voor de eigen bestuurder");
+        browser.inspect(voter, "release-compare-nl");
+    }
+
+    private void approve(String hash) throws IOException {
+        go(voter, "governance");
+        see(voter, hash);
+        see(voter, "De keuzelijst Kennel krijgt er SOUTH bij.");
+        assertThat(voter.waitForDownload(() -> press(voter, "Download de code")).suggestedFilename())
+                .isEqualTo("pets-2.jar");
+        browser.inspect(voter, "release-proposal-nl");
+        press(voter, "Keur goed");
+    }
+
+    /** The proposer's page has been open since before the release. */
+    private void readWhatVersionOneWrote(Hash paid, String hash) throws IOException {
+        go(proposer, "contracts/pets");
+        see(proposer, "Version 2, from block");
+        see(proposer, hash);
+        browser.inspect(proposer, "release-versions");
+        go(proposer, "contracts/pets/Paid");
+        see(proposer, "30,000");
+        go(proposer, "transactions/" + paid);
+        see(proposer, "Paid 30,000 with a fee of 5.");
+        press(proposer, "Check this yourself");
+        see(proposer, "Checked in your browser");
+    }
+}
