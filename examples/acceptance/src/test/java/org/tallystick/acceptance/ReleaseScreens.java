@@ -10,6 +10,8 @@ import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.ClockPets;
 import org.tallystick.projection.Jars;
@@ -31,10 +33,23 @@ record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page vote
     void play() throws IOException {
         Hash paid = Town.call(ledger, new Pets.Dog(3)).transactionId();
         String hash = LedgerGovernance.codeOf(new MorePets()).hash().toHex();
+        showAComingVersion();
         propose(hash);
         compare(hash);
         approve(hash);
         readWhatVersionOneWrote(paid, hash);
+    }
+
+    private void showAComingVersion() throws IOException {
+        Release release = ledger.governance()
+                .upload(ledger.account(Town.MUNICIPALITY), LedgerGovernance.codeOf(new MorePets()))
+                .join();
+        Town.decide(ledger, release.from(1_000));
+        go(voter, "contracts");
+        see(voter, "Gemeld door");
+        see(voter, "Deze node stemt in");
+        browser.inspect(voter, "release-coming-nl");
+        Town.decide(ledger, new RegistryContract.CancelRelease("pets"));
     }
 
     private void propose(String hash) throws IOException {
@@ -56,7 +71,6 @@ record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page vote
     private void compare(String hash) throws IOException {
         go(proposer, "governance");
         see(proposer, hash);
-        browser.inspect(proposer, "release-proposal");
         proposer.getByText("Compare with your own build").click();
         see(proposer, "Build the reviewed source");
         choose(proposer, MorePets.class);
@@ -66,7 +80,6 @@ record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page vote
         choose(voter, MorePets.class);
         press(voter, "Vergelijk");
         see(voter, "alleen voor de eigen bestuurder");
-        browser.inspect(voter, "release-compare-nl");
     }
 
     private void approve(String hash) throws IOException {
@@ -76,19 +89,22 @@ record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page vote
         assertThat(voter.waitForDownload(() -> press(voter, "Download de code")).suggestedFilename())
                 .isEqualTo("pets-2.jar");
         browser.inspect(voter, "release-proposal-nl");
+        go(proposer, "contracts/pets");
         press(voter, "Keur goed");
     }
 
     /** The proposer's page has been open since before the release. */
     private void readWhatVersionOneWrote(Hash paid, String hash) throws IOException {
-        go(proposer, "contracts/pets");
         see(proposer, "Version 2, from block");
         see(proposer, hash);
+        see(proposer, "A newer version has come into force");
         browser.inspect(proposer, "release-versions");
+        press(proposer, "Show the newer version");
+        see(proposer, "Barked");
         go(proposer, "contracts/pets/Paid");
-        see(proposer, "30,000");
+        see(proposer, "30000");
         go(proposer, "transactions/" + paid);
-        see(proposer, "Paid 30,000 with a fee of 5.");
+        see(proposer, "Paid 30000 with a fee of 5.");
         press(proposer, "Check this yourself");
         see(proposer, "Checked in your browser");
     }

@@ -7,10 +7,10 @@ enum DifferencePhrase {
     NEW_CONTRACT("New contract %s.", "Nieuw contract %s."),
     NOTHING(
             "The calls, queries, events, reasons, tables and labels stay the same. Only the rules can differ.",
-            "De aanroepen, vragen, gebeurtenissen, redenen, tabellen en teksten blijven gelijk. Alleen de regels kunnen"
+            "De opdrachten, vragen, gebeurtenissen, redenen, tabellen en teksten blijven gelijk. Alleen de regels kunnen"
                     + " verschillen."),
-    NEW_CALL("New call %s.", "Nieuwe aanroep %s."),
-    DROPPED_CALL("The call %s is dropped.", "De aanroep %s vervalt."),
+    NEW_CALL("New call %s.", "Nieuwe opdracht %s."),
+    DROPPED_CALL("The call %s is dropped.", "De opdracht %s vervalt."),
     NEW_QUERY("New query %s.", "Nieuwe vraag %s."),
     DROPPED_QUERY("The query %s is dropped.", "De vraag %s vervalt."),
     WITH_ANSWER("%s, which answers %s", "%s, met als antwoord %s"),
@@ -26,6 +26,8 @@ enum DifferencePhrase {
     NEW_TABLE("New table %s.", "Nieuwe tabel %s."),
     DROPPED_TABLE("The table %s is dropped.", "De tabel %s vervalt."),
     CHANGED_TABLE("The table %s becomes %s.", "De tabel %s wordt %s."),
+    CHANGED_VALUES("The table %s held %s, and will hold %s.", "De tabel %s bevatte %s, en gaat %s bevatten."),
+    NEW_INDEX("The table %s gets an index by %s.", "De tabel %s krijgt een index op %s."),
     KEY_TO_VALUE("%s (from %s to %s)", "%s (van %s naar %s)"),
     UNLISTED("%s, without a list of its keys", "%s, zonder lijst van de sleutels"),
     INDEXED("%s, with an index by %s", "%s, met een index op %s"),

@@ -108,11 +108,30 @@ public final class SchemaDifference {
             ContractSchema.Table was = old.remove(table.name());
             if (was == null) {
                 say(DifferencePhrase.NEW_TABLE, inWords(table));
-            } else if (!inWords(was).equals(inWords(table))) {
-                say(DifferencePhrase.CHANGED_TABLE, inWords(was), inWords(table));
+            } else {
+                changedTable(was, table);
             }
         }
         old.keySet().forEach(name -> say(DifferencePhrase.DROPPED_TABLE, name));
+    }
+
+    private void changedTable(ContractSchema.Table was, ContractSchema.Table table) {
+        int kept = Math.min(was.indexes().size(), table.indexes().size());
+        boolean keepsItsKeys = was.listed() == table.listed()
+                && TypeNotation.of(was.key()).equals(TypeNotation.of(table.key()))
+                && table.indexes().subList(0, kept).equals(was.indexes());
+        if (!keepsItsKeys) {
+            say(DifferencePhrase.CHANGED_TABLE, inWords(was), inWords(table));
+            return;
+        }
+        String oldValue = TypeNotation.of(was.value());
+        String value = TypeNotation.of(table.value());
+        if (!value.equals(oldValue)) {
+            say(DifferencePhrase.CHANGED_VALUES, table.name(), oldValue, value);
+        }
+        for (List<String> fields : table.indexes().subList(kept, table.indexes().size())) {
+            say(DifferencePhrase.NEW_INDEX, table.name(), String.join(", ", fields));
+        }
     }
 
     private String inWords(ContractSchema.Table table) {

@@ -3,6 +3,7 @@ package org.tallystick.internal.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.internal.schema.SchemaDraft.choice;
 import static org.tallystick.internal.schema.SchemaDraft.field;
+import static org.tallystick.internal.schema.SchemaDraft.oneOf;
 import static org.tallystick.internal.schema.SchemaDraft.record;
 import static org.tallystick.internal.schema.SchemaDraft.schema;
 import static org.tallystick.schema.FieldType.Basic.LONG;
@@ -48,6 +49,18 @@ class SchemaDifferenceTest {
                         "The enum Size gets LARGE.",
                         "The label of Pay changes from \"Pay a fee\" to \"Get a gift\\u000aNothing changes.\" (en).",
                         "Pay loses the label \"Betaal\" (nl).");
+    }
+
+    @Test
+    void aTableThatGrowsIsToldByWhatItGets() {
+        ContractSchema before =
+                schema().table("all", LONG, oneOf(PAID)).event(record("Gift")).version(1);
+        ContractSchema next = schema().table("all", LONG, oneOf(record("Gift"), PAID))
+                .event(record("Gift"))
+                .version(2);
+
+        assertThat(SchemaDifference.inWords(before, next, "en"))
+                .containsExactly("The table all held Paid, and will hold Gift | Paid.");
     }
 
     @Test

@@ -127,7 +127,9 @@ public final class PackageRoute {
                 codes.add(CodePackager.ofJar(jar, mainClass, Optional.ofNullable(settings.get(mainClass))));
             } catch (InvalidCodeException e) {
                 String simpleName = mainClass.substring(mainClass.lastIndexOf('.') + 1);
-                e.problems().forEach(problem -> problems.add(simpleName + ": " + problem));
+                e.problems()
+                        .forEach(problem -> problems.add(
+                                problem.startsWith(simpleName + ".java") ? problem : simpleName + ": " + problem));
             }
         }
         return codes;

@@ -205,6 +205,8 @@ export const EN = {
   'about.registry': 'Keeps the versions of the contracts.',
   'about.token': 'Issues assets and transfers them.',
 
+  'contract.outdated': 'A newer version has come into force since you opened this screen.',
+  'contract.showNewer': 'Show the newer version',
   'contract.tables': 'Tables',
   'contract.events': 'Events',
   'contract.calls': 'Make a call',
@@ -230,7 +232,8 @@ export const EN = {
   'release.settingsHint': 'Only for a contract that takes settings, by the name of its class: {example}',
   'release.check': 'Check the jar',
   'release.heading': 'Version {version} of {name}',
-  'release.hash': 'Hash of the code',
+  'release.hash': 'Hash',
+  'release.atOnce': 'Bring version {version} of {name} into force as soon as enough validators are ready.',
   'release.size': 'Size',
   'release.checked': 'The automatic check found nothing. It does not judge what the rules do.',
   'release.refused': 'This cannot be released.',

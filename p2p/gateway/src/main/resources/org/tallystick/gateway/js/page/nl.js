@@ -211,6 +211,8 @@ export const NL = {
   'about.registry': 'Bewaart de versies van de contracten.',
   'about.token': 'Geeft tegoeden uit en maakt ze over.',
 
+  'contract.outdated': 'Sinds u dit scherm opende is een nieuwere versie ingegaan.',
+  'contract.showNewer': 'Toon de nieuwere versie',
   'contract.tables': 'Tabellen',
   'contract.events': 'Gebeurtenissen',
   'contract.calls': 'Geef een opdracht',
@@ -236,7 +238,8 @@ export const NL = {
   'release.settingsHint': 'Alleen voor een contract met instellingen, op naam van de klasse: {example}',
   'release.check': 'Controleer de jar',
   'release.heading': 'Versie {version} van {name}',
-  'release.hash': 'Hash van de code',
+  'release.hash': 'Hash',
+  'release.atOnce': 'Laat versie {version} van {name} ingaan zodra genoeg validators klaar zijn.',
   'release.size': 'Grootte',
   'release.checked': 'De automatische controle vond niets. Zij beoordeelt niet wat de regels doen.',
   'release.refused': 'Dit kan niet worden uitgebracht.',

@@ -1,7 +1,8 @@
 // One contract: links to its tables and events, and a form for each call and query.
-import { card, disclosure, el, lines, link } from '../elements.js';
+import { live } from '../actions.js';
+import { card, disclosure, el, lines, link, note } from '../elements.js';
 import { callForm, queryForm } from '../forms.js';
-import { session, shownSchema } from '../session.js';
+import { reconnect, session, shownSchema } from '../session.js';
 import { t } from '../texts.js';
 import { title } from '../values.js';
 import { versionsCard } from '../versions.js';
@@ -31,6 +32,18 @@ function formsCard(heading, schema, operations, formOf) {
 }
 
 /**
+ * The forms are not replaced under the reader's hands, so a release is only announced.
+ * @param {Schema} schema of the forms
+ */
+function outdatedNote({ contract, version }) {
+  return live(async () => {
+    const isOutdated = (shownSchema(contract)?.version ?? version) > version;
+    const button = el('button', { onclick: reconnect }, t('contract.showNewer'));
+    return isOutdated && note('warn', el('p', t('contract.outdated')), button);
+  });
+}
+
+/**
  * @param {AddressParameters} _parameters
  * @param {string} contract
  * @returns {Promise<Screen>}
@@ -51,6 +64,10 @@ export async function contractScreen(_parameters, contract) {
   ];
   return {
     title: `${t('common.contract')} ${contract}`,
-    content: [card(null, await contractSummary(contract)), el('div.columns', el('div', lists), el('div', forms))],
+    content: [
+      await outdatedNote(schema),
+      card(null, await contractSummary(contract)),
+      el('div.columns', el('div', lists), el('div', forms)),
+    ],
   };
 }

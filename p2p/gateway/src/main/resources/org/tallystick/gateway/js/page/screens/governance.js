@@ -154,9 +154,21 @@ function votesSoFar(open, threshold) {
   ];
 }
 
-/** @param {ContractRecord} call */
-function releasesCode({ contract, name, value }) {
-  return contract === 'registry' && name === 'Release' && value.code != null;
+/**
+ * A call as a sentence; a release also with what is known of its code.
+ * @param {ContractRecord} call
+ * @param {Preview} preview
+ * @param {HTMLElement} result
+ * @returns {Child}
+ */
+function proposedCall(call, preview, result) {
+  const { contract, name, value } = call;
+  if (contract !== 'registry' || name !== 'Release' || value.code == null) {
+    return el('div.lead', sentence(call, { whole: true }));
+  }
+  const waitsForHeight = Number(value.height) > 0;
+  const words = waitsForHeight ? sentence(call, { whole: true }) : phrase('release.atOnce', value);
+  return [el('div.lead', words), proposedRelease(value, preview.releases, result)];
 }
 
 /**
@@ -170,10 +182,7 @@ async function proposalCard(open, threshold, result) {
   const calls = await Promise.all(open.proposal.calls.map(decodeProposed));
   return card(
     phrase('proposal.title', { proposer: accountLink(open.approvals[0]) }),
-    calls.map((call) => [
-      el('div.lead', sentence(call, { whole: true })),
-      releasesCode(call) && proposedRelease(call.value, preview.releases, result),
-    ]),
+    calls.map((call) => proposedCall(call, preview, result)),
     reason && el('p', el('q', el('bdi', reason))),
     Number(atHeight) > 0 && el('p', phrase('proposal.fromBlock', { height: number(atHeight) })),
     preview.obstacle && note('bad', phrase('proposal.obstacle', { obstacle: preview.obstacle })),
