@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import org.tallystick.api.AccountClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -128,17 +129,14 @@ final class ProposeCommand implements Remote {
     }
 
     private Reply propose(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
-        List<EncodedCall> calls = new ArrayList<>(others);
-        if (!plan.changed().isEmpty()) {
-            if (!others.isEmpty()) {
-                previewOrThrow(node, others); // before anything is uploaded
-            }
-            calls.addAll(encoded(node, plan.upload(node.ledger().governance(), signing.at(node), height)));
+        if (!others.isEmpty() && !plan.changed().isEmpty()) {
+            previewOrThrow(node, others); // before anything is uploaded
         }
+        AccountClient governor = signing.at(node);
+        List<EncodedCall> calls = new ArrayList<>(others);
+        calls.addAll(encoded(node, plan.upload(node.ledger().governance(), governor, height)));
         Preview preview = previewOrThrow(node, calls);
-        CallResult<Hash> result = signing.at(node)
-                .call(new GovernanceContract.Propose(preview.proposal()))
-                .join();
+        CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal())).join();
         return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result);
     }
 

@@ -149,36 +149,38 @@ class ContractLifeIT extends Terminal {
 
     private void editAndRelease() throws Exception {
         project.editAsTheGuideSays();
-        long began = System.nanoTime();
         project.build(directory.resolve("app.jar"));
-        count("build", began);
-        String proposed = command("a", "propose release app.jar");
+        commands.add("build");
+        String proposed = begin("a", "propose release app.jar").output();
         System.out.println(proposed);
         assertThat(proposed).contains("Corrected");
         String id = firstGroup("tallystick vote (\\w+)", proposed);
-        for (String voter : List.of("b", "c")) {
+        List<Command> votes = new ArrayList<>();
+        for (String voter : List.of("b", "c")) { // organisations do not wait for each other
             until(voter, "vote", id); // a person would be slower than the network
-            command(voter, "vote " + id + " --jar app.jar");
+            votes.add(begin(voter, "vote " + id + " --jar app.jar"));
+        }
+        for (Command vote : votes) {
+            vote.output();
         }
         awaitInForce(2, FOUNDERS);
     }
 
-    /** Runs a command in a process of its own, as at a terminal. */
-    private String command(String node, String words) throws Exception {
-        long began = System.nanoTime();
-        String[] all = ("-d " + node + " " + words).split(" ");
-        Process process = java(System.getProperty("java.class.path"), Tallystick.class, all)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("%s: %s", words, output).isZero();
-        count(words, began);
-        return output;
+    /** A command in a process of its own, as at a terminal. */
+    private record Command(String words, Process process) {
+        /** Waits for its end, which must be a success. */
+        String output() throws IOException, InterruptedException {
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.waitFor()).as("%s: %s", words, output).isZero();
+            return output;
+        }
     }
 
-    private void count(String command, long began) {
-        commands.add(command);
-        System.out.println(Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms: " + command);
+    private Command begin(String node, String words) throws IOException {
+        commands.add(words);
+        String[] all = ("-d " + node + " " + words).split(" ");
+        ProcessBuilder command = java(System.getProperty("java.class.path"), Tallystick.class, all);
+        return new Command(words, command.redirectErrorStream(true).start());
     }
 
     private static String firstGroup(String pattern, String text) {
