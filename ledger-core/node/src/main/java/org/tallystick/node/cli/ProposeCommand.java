@@ -1,6 +1,5 @@
 package org.tallystick.node.cli;
 
-import org.tallystick.api.AccountClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Preview;
@@ -136,7 +136,8 @@ final class ProposeCommand implements Remote {
         List<EncodedCall> calls = new ArrayList<>(others);
         calls.addAll(encoded(node, plan.upload(node.ledger().governance(), governor, height)));
         Preview preview = previewOrThrow(node, calls);
-        CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal())).join();
+        CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal()))
+                .join();
         return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result);
     }
 

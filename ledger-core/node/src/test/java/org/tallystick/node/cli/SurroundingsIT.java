@@ -123,7 +123,7 @@ class SurroundingsIT extends Terminal {
 
     private void aHugeArrayEndsOnlyItsQueryOrCall() {
         Typed query = type("a", "query notes Peek size=2147483647");
-        assertThat(query.err()).contains("OutOfMemoryError");
+        assertThat(query.err()).contains("the code allocates more than", "Notes.java:");
         assertThat(type("a", "call notes Grab size=2147483647").exit()).isEqualTo(Exit.UNKNOWN);
         ok("a", "call notes Grab size=1");
     }
