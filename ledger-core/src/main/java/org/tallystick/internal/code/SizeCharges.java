@@ -22,8 +22,10 @@ final class SizeCharges {
     private static final Type OBJECT = Type.getType(Object.class);
     private static final int BYTES_OF_A_STACK_TRACE = 4 << 10;
 
-    /** Members that only read their operands. They cost steps, and no memory. */
-    private static final Set<String> READERS = Set.of(
+    /** Members that read or change their operands in place. They cost steps, and no memory. */
+    private static final Set<String> IN_PLACE = Set.of(
+            "arraycopy",
+            "clear",
             "compare",
             "compareTo",
             "contains",
@@ -32,14 +34,21 @@ final class SizeCharges {
             "containsValue",
             "endsWith",
             "equals",
+            "fill",
+            "forEach",
             "get",
             "getOrDefault",
+            "hashCode",
             "indexOf",
-            "isBlank",
             "lastIndexOf",
+            "max",
+            "min",
             "remove",
             "removeAll",
+            "removeIf",
             "retainAll",
+            "reverse",
+            "size",
             "startsWith");
 
     private final MethodVisitor out;
@@ -98,7 +107,7 @@ final class SizeCharges {
             }
             default -> throw new IllegalStateException("no instructions for the charge " + charge);
         }
-        call(READERS.contains(name) ? "scan" : "allocate", "(J)V");
+        call(IN_PLACE.contains(name) ? "scan" : "allocate", "(J)V");
         arguments.forEach(this::load);
     }
 

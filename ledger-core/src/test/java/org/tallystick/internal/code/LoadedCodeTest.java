@@ -22,6 +22,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.tallystick.codec.CanonicalReader;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.brake.Brake;
 import org.tallystick.internal.brake.BrakeError;
@@ -66,6 +67,28 @@ class LoadedCodeTest {
                 Impostor() {
                     super("shop", 1);
                     act(org.tallystick.contract.token.TokenContract.Transfer.class, (transfer, context) -> {});
+                }
+            }
+            final class Ordinary extends RecordContract {
+                record Ask() implements Query<Long> {}
+                interface Texts { default long length(List<String> all) { return all.stream().mapToLong(String::length).sum(); } }
+                record Counter() implements Texts {}
+                Ordinary() {
+                    super("shop", 1);
+                    query(Ask.class, (ask, state) -> {
+                        Map<Long, String> byNumber = new TreeMap<>();
+                        for (long i = 0; byNumber.size() < 1_000; i++) {
+                            try {
+                                byNumber.put(i, "number " + 1_000 / (i % 100));
+                            } catch (ArithmeticException e) {
+                                byNumber.put(i, "");
+                            }
+                        }
+                        List<String> texts = new ArrayList<>();
+                        byNumber.values().forEach(texts::add);
+                        texts.sort(Comparator.comparing(String::length));
+                        return new Counter().length(texts.stream().filter(texts::contains).toList());
+                    });
                 }
             }
             final class Raw implements Contract<Bytes> {
@@ -149,6 +172,13 @@ class LoadedCodeTest {
 
         assertThat(LoadedCode.problems(code)).isEmpty();
         assertRefused(code, problem);
+    }
+
+    @Test
+    void ordinaryWorkOnAThousandEntriesPassesTheBrake() throws Exception {
+        Bytes answer = ask(LoadedCode.load(CLASSES.code("Ordinary")), ASK);
+
+        assertThat(CanonicalReader.of(answer).i64("length")).isEqualTo(10 * (11 + 9 * 10 + 89 * 9));
     }
 
     @Test
