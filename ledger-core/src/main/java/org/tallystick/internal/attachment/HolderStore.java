@@ -67,38 +67,41 @@ record HolderStore(
         VolumeShares shares = new VolumeShares(volume);
         ReadingLog log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, clock);
 
-        KeyRing ring;
-        try {
-            ring = new KeyRing(volume, setup.vault(), found);
-        } catch (StoreLoss loss) {
-            loss.throwUnlessIn(declared);
-            log.restart();
-            ring = KeyRing.replacingLost(volume, setup.vault(), found, StoreLabel.afterLoss(owner, setup.salts()));
-        }
-        StoreLabel label = ring.label();
-        if (!label.isNone() && !label.owner().equals(owner)) {
-            throw new IOException("they belong to another node or ledger; give this node its own directory and vault");
-        }
+        KeyRing ring = openKeyRing(setup, found, log, owner);
+        requireOwner(ring.label(), owner);
 
-        Optional<StoreLoss> lostFiles = lossOfFiles(label, recorded, witness);
+        Optional<StoreLoss> lostFiles = lossOfFiles(ring.label(), recorded, witness);
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
             log.restart();
             ring.relabel(StoreLabel.afterLoss(owner, setup.salts()));
-        } else if (!label.isNone()
-                && (!log.isIntact() || witness.missesReadings(label.mark().id(), log))) {
-            new StoreLoss("files of the log of readings (log-*) are missing or cut short", "log " + label.mark())
-                    .throwUnlessIn(declared);
-            log.restart();
+        } else {
+            restartLogIfLost(log, ring.label(), witness, declared);
         }
 
         DerivedPlaces derived = new DerivedPlaces(volume, found, declared);
-        if (!derived.isStored() && !ring.label().isNone() && !ring.label().lossDeclared()) {
-            new StoreLoss("the file " + DerivedPlaces.FILE + " is missing or damaged", "derived " + label.mark())
-                    .throwUnlessIn(declared);
-        }
+        requireStoredOrDeclaredLost(derived, ring.label(), declared);
         SealedFiles files = new SealedFiles(volume, ring, witness, shares, found);
         return new HolderStore(files, log, derived, owner, declared, setup.salts());
+    }
+
+    /** If the keys are lost and the operator has declared it, restarts the log and replaces the ring. */
+    private static KeyRing openKeyRing(HolderSetup setup, Map<String, Long> found, ReadingLog log, Hash owner)
+            throws IOException {
+        try {
+            return new KeyRing(setup.store(), setup.vault(), found);
+        } catch (StoreLoss loss) {
+            loss.throwUnlessIn(setup.options().declaredLosses());
+            log.restart();
+            return KeyRing.replacingLost(
+                    setup.store(), setup.vault(), found, StoreLabel.afterLoss(owner, setup.salts()));
+        }
+    }
+
+    private static void requireOwner(StoreLabel label, Hash owner) throws IOException {
+        if (!label.isNone() && !label.owner().equals(owner)) {
+            throw new IOException("they belong to another node or ledger; give this node its own directory and vault");
+        }
     }
 
     /** A store with another id than the recorded one may be its successor, which the node's chain does not have yet. */
@@ -110,6 +113,26 @@ record HolderStore(
             return Optional.of(StoreLoss.olderCopyOf(label.mark()));
         }
         return Optional.empty();
+    }
+
+    /** Throws {@link StoreLoss} instead if the operator has not declared the loss. */
+    private static void restartLogIfLost(ReadingLog log, StoreLabel label, StoreWitness witness, Set<String> declared)
+            throws IOException {
+        if (!label.isNone()
+                && (!log.isIntact() || witness.missesReadings(label.mark().id(), log))) {
+            new StoreLoss("files of the log of readings (log-*) are missing or cut short", "log " + label.mark())
+                    .throwUnlessIn(declared);
+            log.restart();
+        }
+    }
+
+    /** A new store, or one that replaces a lost one, need not have the file yet. */
+    private static void requireStoredOrDeclaredLost(DerivedPlaces derived, StoreLabel label, Set<String> declared)
+            throws IOException {
+        if (!derived.isStored() && !label.isNone() && !label.lossDeclared()) {
+            new StoreLoss("the file " + DerivedPlaces.FILE + " is missing or damaged", "derived " + label.mark())
+                    .throwUnlessIn(declared);
+        }
     }
 
     /**

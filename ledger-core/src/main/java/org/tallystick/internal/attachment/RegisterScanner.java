@@ -8,15 +8,25 @@ import org.tallystick.contract.attachments.AttachmentRecords.Duties;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 
 /**
- * Reads the register's entries, and finds what has been named, what this node lacks, and what it must audit. It reads each new
- * entry once. A further pass from the first entry follows when the node has gained a class, and for each audit. One round at a time.
+ * Compares the register, the ledger's numbered list of attachments, with this node's files.
+ *
+ * <p>An attachment with an entry leaves {@link UnnamedDeposits}. If this node holds its data class and it has no erasure
+ * order, it goes to the {@link Replicator} when its file is missing or damaged, or else, in an audit, to the
+ * {@link CustodyAuditor}.
+ *
+ * <p>Each new entry is read once. A {@link Pass} reads the old entries again: for each audit, and when the node may have
+ * become a holder of more of them. Each {@link HolderRound} calls {@link #scan}, which reads a bounded number of pages.
+ * Not thread-safe; rounds do not overlap.
  */
 final class RegisterScanner {
 
     /** Bounds a round, so that the next erasure need not wait for a whole pass. */
-    private static final int PAGES_A_ROUND = 50;
+    private static final int MAX_PAGES_PER_READ = 50;
 
-    /** A controller can revise its holders without end, so passes for that rest this many times as long as they have read. */
+    /**
+     * After a pass, a change of holders starts the next one only after this many times its reading time. So an organisation that
+     * keeps changing its holders cannot keep the node reading.
+     */
     private static final int REST_FACTOR = 9;
 
     /** A further pass over the entries that have been read. */
@@ -67,12 +77,12 @@ final class RegisterScanner {
 
     /** Whether another round would read more. */
     boolean hasMoreToRead(Duties duties) {
-        return duties.confirmed().isPresent() && (pass.isPresent() || !hasReadAll(duties));
+        return isInvitedToHold(duties) && (pass.isPresent() || !hasReadAll(duties));
     }
 
-    /** Reads nothing at a node that no class has named. */
+    /** Reads new entries, and continues the pass. Does nothing until a data class has listed this node as a holder. */
     void scan(Duties duties) {
-        if (duties.confirmed().isEmpty()) {
+        if (!isInvitedToHold(duties)) {
             return;
         }
         if (pass.isEmpty()) {
@@ -80,6 +90,10 @@ final class RegisterScanner {
         }
         entriesRead = read(entriesRead, duties.totals().entries(), false);
         pass.ifPresent(this::continuePass);
+    }
+
+    private static boolean isInvitedToHold(Duties duties) {
+        return duties.confirmed().isPresent();
     }
 
     private void beginPassIfDue(long revisions) {
@@ -110,12 +124,12 @@ final class RegisterScanner {
     private long read(long first, long end, boolean isAudit) {
         long next = first;
         Map<DataClass, Boolean> heldClasses = new HashMap<>();
-        for (int page = 0; page < PAGES_A_ROUND && next < end; page++) {
+        for (int page = 0; page < MAX_PAGES_PER_READ && next < end; page++) {
             for (Registration entry : register.entriesFrom(next)) {
                 unnamed.remove(entry.commitment());
                 boolean isHeld = heldClasses.computeIfAbsent(entry.terms().dataClass(), this::holds);
                 if (isHeld && entry.erasure().isEmpty()) {
-                    assign(entry, isAudit);
+                    replicateOrAudit(entry, isAudit);
                 }
                 next++;
             }
@@ -127,7 +141,7 @@ final class RegisterScanner {
         return register.rules(dataClass).isHeldBy(register.self());
     }
 
-    private void assign(Registration entry, boolean isAudit) {
+    private void replicateOrAudit(Registration entry, boolean isAudit) {
         if (!files.hasSound(entry.commitment())) {
             replicator.lacks(entry);
         } else if (isAudit) {

@@ -15,7 +15,13 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
-/** The attachments at this node that no final call has named yet, and the quotas that bound them. Thread-safe. */
+/**
+ * The attachments that this node stores but has not yet seen in the register, and the quotas that bound them. Thread-safe.
+ *
+ * <p>A sender first deposits an attachment with its holders, and then sends a call that names it by its commitment (a hash).
+ * Once that call is final, the register has an entry, and {@link RegisterScanner} removes the deposit from this set. If no
+ * such call comes in time, {@link LapsedDepositSweeper} erases the file.
+ */
 final class UnnamedDeposits {
 
     static final int MAX_FILES_OF_ACCOUNT = 500;
@@ -29,15 +35,16 @@ final class UnnamedDeposits {
     record Origin(NodeId node, AccountId sender) {}
 
     private final SealedFiles files;
-    private final Map<Hash, Optional<Origin>> origins =
-            new ConcurrentHashMap<>(); // empty for files from before the start
+
+    /** By commitment. A file that {@link #addAllFiles} found has no known origin, and counts against no quota. */
+    private final Map<Hash, Optional<Origin>> origins = new ConcurrentHashMap<>();
 
     UnnamedDeposits(SealedFiles files) {
         this.files = files;
         addAllFiles();
     }
 
-    /** Until the register has been read, no file counts as named. */
+    /** Counts every stored file as unnamed, until the scanner has read its entry in the register. */
     void addAllFiles() {
         files.all().forEach(commitment -> origins.putIfAbsent(commitment, Optional.empty()));
     }
@@ -73,7 +80,7 @@ final class UnnamedDeposits {
         return sizes.getCount() >= accounts * MAX_FILES_OF_ACCOUNT || sizes.getSum() >= accounts * MAX_BYTES_OF_ACCOUNT;
     }
 
-    /** For how long the oldest of them has waited. */
+    /** How long the oldest deposit has waited for its call; zero if there is none. */
     Duration oldestAge(Instant now) {
         long validUntilIfNew = now.plus(AttachmentsContract.DEPOSIT_TIME).toEpochMilli();
         long earliestValidUntil = origins.keySet().stream()
