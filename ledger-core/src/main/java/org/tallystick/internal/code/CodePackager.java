@@ -58,12 +58,12 @@ public final class CodePackager {
 
     /** Whether a contract has other class files or settings than some code. Checks and loads nothing, so it is quick. */
     public static boolean isEdited(Contract<?> contract, ContractCode code) {
-        ClassSource source = ClassSource.of(contract.getClass().getClassLoader());
+        Class<?> type = contract.getClass();
         try {
-            return !contract.getClass().getName().equals(code.mainClass())
+            return !type.getName().equals(code.mainClass())
                     || !LoadedCode.encodedSettings(contract).equals(code.settings())
-                    || code.classes().entrySet().stream()
-                            .anyMatch(entry -> !source.find(entry.getKey()).equals(Optional.of(entry.getValue())));
+                    || !ClassClosure.of(type.getName(), ClassSource.of(type.getClassLoader()))
+                            .equals(code.classes());
         } catch (IllegalArgumentException unpackageable) {
             return true;
         }

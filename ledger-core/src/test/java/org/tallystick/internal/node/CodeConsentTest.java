@@ -26,6 +26,7 @@ import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
@@ -39,6 +40,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.testkit.fees.Fee;
 import org.tallystick.testkit.fees.LimitedFee;
+import org.tallystick.testkit.fees.Neighbours;
 import org.tallystick.testkit.node.SoloLedger;
 
 /** Which code a node runs, and what it does without its operator's consent. */
@@ -65,6 +67,9 @@ class CodeConsentTest {
         assertThat(code(1, 999).hash()).isNotEqualTo(ofGenesis);
         assertThat(CodePackager.isEdited(fee(1, 999), code(1, 1))).isTrue();
         assertThat(CodePackager.isEdited(fee(1, 1), code(1, 1))).isFalse();
+        Contract<?> withStubs = new Neighbours.Asking();
+        assertThat(CodePackager.isEdited(withStubs, LedgerGovernance.codeOf(withStubs)))
+                .isFalse();
     }
 
     @Test
