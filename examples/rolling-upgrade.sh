@@ -1,5 +1,6 @@
 #!/bin/sh
 # Upgrades four nodes one by one from an earlier commit to this tree: sh examples/rolling-upgrade.sh [COMMIT], by default HEAD~1
+# That commit must have the same formats; see ledger-core/docs/reference/compatibility.md.
 set -eu
 cd "$(dirname "$0")/.."
 old=$(mktemp -d)

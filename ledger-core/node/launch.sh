@@ -20,7 +20,7 @@ for word in "$@"; do
 done
 
 if [ "$subcommand" = run ]; then
-    # Else one call or query that asks for a huge array would end every node. Platforms set these in JAVA_TOOL_OPTIONS.
+    # A node recovers from a full heap by itself. Platforms set these in JAVA_TOOL_OPTIONS.
     tuning="-XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use

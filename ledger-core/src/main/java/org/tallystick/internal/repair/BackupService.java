@@ -1,5 +1,6 @@
 package org.tallystick.internal.repair;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -98,11 +99,21 @@ public final class BackupService {
 
     /** Reads a backup into a storage; see {@code LedgerStores.restore}. */
     public static Path restore(Path file, Storage storage, Hash chainId) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = openFileOrPipe(file)) {
             Backup.restore(in, storage, chainId, FinalChain.SCHEMA_VERSION);
             return file;
         } catch (IOException e) {
             throw new LedgerException("the backup " + file + " cannot be read: " + e, e);
         }
+    }
+
+    /** The JDK's stream seeks to learn what is available, which fails on a pipe. */
+    private static InputStream openFileOrPipe(Path file) throws IOException {
+        return new FilterInputStream(Files.newInputStream(file)) {
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
     }
 }
