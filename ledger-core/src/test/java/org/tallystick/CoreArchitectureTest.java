@@ -1,9 +1,11 @@
 package org.tallystick;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -112,6 +114,20 @@ class CoreArchitectureTest extends ArchitectureContract {
                 .dependOnClassesThat(not(resideInAnyPackage(OURS, "java..", "javax..", "org.slf4j..")))
                 .because("what applications and plug-ins see must not drag in a library; wrap it in an internal"
                         + " package"));
+    }
+
+    /** The check of contract code does not see these, since they are not on the ledger. Clocks and chance are banned anyway. */
+    @Test
+    void builtInContractsUseNothingThatDiffersBetweenNodes() {
+        String unordered = "java\\.util\\.((Identity|Weak)?Hash(Map|Set)\\.<init>|(Set|Map)\\.(of|copyOf)"
+                + "|stream\\.Collectors\\.(to(Unmodifiable)?(Set|Map)|groupingBy))";
+        String ofHost = "java\\.lang\\.(Double|Float|Character\\.(is|to)|Thread|String\\.(strip|isBlank|to\\w+Case))";
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.tallystick.contract.*")
+                .should()
+                .accessTargetWhere(target(fullNameMatching("(" + unordered + "|" + ofHost + "|.*\\.hashCode).*")))
+                .because("every node must compute the same; contract-code.md has the replacements"));
     }
 
     @Test

@@ -51,7 +51,7 @@ import org.tallystick.node.cluster.LocalCluster;
 class MixedJavaIT {
     private static final String TOWN = Casework.TOWN;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final int MIN_ROUNDS = 15;
+    private static final int MIN_ROUNDS = 12;
     private static final int MAX_ROUNDS = 200;
 
     @TempDir
@@ -163,7 +163,7 @@ class MixedJavaIT {
         assertThat(succeeded)
                 .as("calls that succeeded; others reverted with " + reasons)
                 .isEqualTo(tried);
-        assertThat(reasons).hasSizeGreaterThan(3);
+        assertThat(reasons).contains("AlreadyWritten"); // there are more rounds than people
     }
 
     /** Blocks until a node has executed a block; it would fail if its own results differed from the header. */

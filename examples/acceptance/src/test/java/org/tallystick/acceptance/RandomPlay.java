@@ -35,7 +35,7 @@ import org.tallystick.node.cluster.LocalCluster;
 
 /** Random calls of the example contracts. Their values come from small sets, so that they often build on earlier calls. */
 final class RandomPlay {
-    static final int PEOPLE = 8;
+    private static final int PEOPLE = 8;
 
     private static final Scheme SCHEME = new Scheme(Casework.TOWN + "/sport");
     private static final Product PRODUCT = new Product("ball");
@@ -110,13 +110,12 @@ final class RandomPlay {
                 new Move(officer, new EntitlementRecords.SetScheme(SCHEME, terms, state)),
                 new Move(officer, new EntitlementRecords.Admit(SCHEME, id(shop), true, List.of(PRODUCT))),
                 new Move(officer, new EntitlementRecords.Issue(owner, id(holder), amount(10_000))),
-                new Move(shop, new EntitlementRecords.Pay(sign(buyerOf(round), consent))),
-                new Move(shop, new EntitlementRecords.Redeem(sign(buyerOf(round), pass), PRODUCT, amount(300), start)),
-                new Move(shop, new EntitlementRecords.Confirm(new PaymentId(id(buyerOf(round - 1)), 2 * round - 2))),
+                new Move(shop, new EntitlementRecords.Pay(sign(buyerOf(2 * round), consent))),
                 new Move(
                         shop,
-                        new EntitlementRecords.Refund(
-                                new PaymentId(id(buyerOf(round - 1)), 2 * round - 1), amount(90))),
+                        new EntitlementRecords.Redeem(sign(buyerOf(2 * round + 1), pass), PRODUCT, amount(300), start)),
+                new Move(shop, new EntitlementRecords.Confirm(paymentOf(2 * round - 2))),
+                new Move(shop, new EntitlementRecords.Refund(paymentOf(2 * round - 1), amount(90))),
                 new Move(mostly(officer), new EntitlementRecords.PayOut(SCHEME, id(shop))));
     }
 
@@ -151,8 +150,13 @@ final class RandomPlay {
         return people.get(random.nextInt(PEOPLE));
     }
 
-    private PrivateKey buyerOf(long someRound) {
-        return people.get((int) (someRound % PEOPLE));
+    /** Some people only pay and the others only redeem, so the pause after a payment cannot block every reservation. */
+    private PrivateKey buyerOf(long paymentNumber) {
+        return people.get((int) (paymentNumber % PEOPLE));
+    }
+
+    private PaymentId paymentOf(long number) {
+        return new PaymentId(id(buyerOf(number)), number);
     }
 
     private PrivateKey mostly(PrivateKey entitled) {

@@ -1,7 +1,6 @@
 package org.tallystick.contract.batch;
 
 import java.util.List;
-import java.util.Map;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
@@ -21,9 +20,6 @@ final class SoleCalls {
     private static final List<ContractId> CONTRACTS =
             List.of(Genesis.BATCH_CONTRACT, Genesis.GOVERNANCE_CONTRACT, Genesis.REGISTRY_CONTRACT);
 
-    private static final Map<String, List<String>> CALLS =
-            Map.of("accounts", List.of("Recover"), "attachments", List.of("CheckIn", "Confirm", "AnchorLog", "Expire"));
-
     private SoleCalls() {}
 
     /** Throws {@link IllegalArgumentException} for one of them. */
@@ -31,7 +27,7 @@ final class SoleCalls {
         if (CONTRACTS.contains(contract)) {
             throw needsItsOwn("a call of " + contract);
         }
-        for (String name : CALLS.getOrDefault(contract.name(), List.of())) {
+        for (String name : namesIn(contract.name())) {
             Bytes prefix = Bytes.utf8(name + '\0'); // with which an encoded call begins
             if (call.size() >= prefix.size() && call.slice(0, prefix.size()).equals(prefix)) {
                 throw needsItsOwn(name + " of " + contract);
@@ -41,5 +37,13 @@ final class SoleCalls {
 
     private static IllegalArgumentException needsItsOwn(String call) {
         return new IllegalArgumentException(call + " cannot stand in a batch; send it in a transaction of its own");
+    }
+
+    private static List<String> namesIn(String contract) {
+        return switch (contract) {
+            case "accounts" -> List.of("Recover");
+            case "attachments" -> List.of("CheckIn", "Confirm", "AnchorLog", "Expire");
+            default -> List.of();
+        };
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.contract.governance;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,7 @@ public final class GovernanceState {
 
     /** The state that holds a time zone, also in a ledger without governors. UTC needs none at the start. */
     public static Map<Bytes, Bytes> ofTimeZone(String rule) {
-        return Map.of(TABLES.timeZone.stateKey(), TABLES.timeZone.encode(rule));
+        return Collections.singletonMap(TABLES.timeZone.stateKey(), TABLES.timeZone.encode(rule));
     }
 
     /** The POSIX TZ rule by which contracts tell dates. */
