@@ -121,12 +121,13 @@ class CoreArchitectureTest extends ArchitectureContract {
     void builtInContractsUseNothingThatDiffersBetweenNodes() {
         String unordered = "java\\.util\\.((Identity|Weak)?Hash(Map|Set)\\.<init>|(Set|Map)\\.(of|copyOf)"
                 + "|stream\\.Collectors\\.(to(Unmodifiable)?(Set|Map)|groupingBy))";
+        String identity = "(?!java\\.lang\\.String\\.).*\\.hashCode"; // a switch over texts calls String's
         String ofHost = "java\\.lang\\.(Double|Float|Character\\.(is|to)|Thread|String\\.(strip|isBlank|to\\w+Case))";
         check(noClasses()
                 .that()
                 .resideInAPackage("org.tallystick.contract.*")
                 .should()
-                .accessTargetWhere(target(fullNameMatching("(" + unordered + "|" + ofHost + "|.*\\.hashCode).*")))
+                .accessTargetWhere(target(fullNameMatching("(" + unordered + "|" + ofHost + "|" + identity + ").*")))
                 .because("every node must compute the same; contract-code.md has the replacements"));
     }
 
