@@ -33,11 +33,20 @@ record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page vote
     void play() throws IOException {
         Hash paid = Town.call(ledger, new Pets.Dog(3)).transactionId();
         String hash = LedgerGovernance.codeOf(new MorePets()).hash().toHex();
+        proposer.evaluate("""
+            async () => {
+              const [{ connect }, { session }] = await Promise.all([import('/tallystick.js'), import('/js/page/session.js')]);
+              window.clientOfVersionOne = await connect(location.origin, { key: session.key });
+            }""");
         showAComingVersion();
         propose(hash);
         compare(hash);
         approve(hash);
         readWhatVersionOneWrote(paid, hash);
+        assertThat(
+                        proposer.evaluate(
+                                "async () => (await clientOfVersionOne.call('pets', 'Cat', { age: 'old', blockHeight: 1 })).status"))
+                .isEqualTo("SUCCEEDED");
     }
 
     private void showAComingVersion() throws IOException {

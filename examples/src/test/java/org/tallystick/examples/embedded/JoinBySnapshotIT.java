@@ -21,9 +21,13 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.api.Subscription;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.proof.LightClient;
@@ -36,13 +40,41 @@ class JoinBySnapshotIT {
     @TempDir
     private Path directory;
 
+    /** The call of every version. */
+    public record Pay() implements Call<Void> {}
+
+    /** A contract without events. */
+    public static final class Till extends RecordContract {
+        public record Settings(int version) {}
+
+        public Till(Settings settings) {
+            super("till", settings.version(), settings);
+            act(Pay.class, (pay, context) -> {});
+        }
+    }
+
+    /** Its version 2. */
+    public static final class PayingTill extends RecordContract {
+        public record Paid(long cents, long fee) implements Event {}
+
+        public PayingTill() {
+            super("till", 2);
+            act(Pay.class, (pay, context) -> context.emit(new Paid(30_000, 5)));
+        }
+    }
+
     @Test
     void newNodeBeginsWithASnapshotAndTakesPartFromThereOn() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).observers(1).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory)
+                .observers(1)
+                .governors("Board")
+                .contract(new Till(new Till.Settings(1)))
+                .found()) {
             for (int i = 0; i < 4; i++) {
                 cluster.start(i);
             }
             cluster.awaitRunning(0);
+            ContractEvent paid = payAndDropTheEvent(cluster);
             AccountClient account = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));
             Hash asset = TokenContract.assetId(account.id(), "EUR");
             call(account, TokenCalls.issue("EUR", account.id(), 1_000_000));
@@ -64,6 +96,7 @@ class JoinBySnapshotIT {
             assertThat(joined.chain().block(1).get(10, TimeUnit.SECONDS))
                     .as("came with the state alone")
                     .isEmpty();
+            assertThat(joined.state().schemas().get("till").event(paid)).hasToString("Paid[cents=30000, fee=5]");
             assertThat(early.ended())
                     .failsWithin(Duration.ofSeconds(10))
                     .withThrowableThat()
@@ -87,6 +120,20 @@ class JoinBySnapshotIT {
             Ledger again = cluster.start(4, builder -> builder);
             assertThat(again.head().height()).isGreaterThanOrEqualTo(after);
         }
+    }
+
+    /** Versions 2 and 3 are released, so neither the genesis nor the version in force describes the event of version 2. */
+    private static ContractEvent payAndDropTheEvent(LocalCluster cluster) {
+        cluster.release(new PayingTill());
+        ContractEvent paid = cluster.node(0)
+                .account(cluster.accountKey("customer"))
+                .call(new Pay())
+                .join()
+                .receiptOrThrow()
+                .events()
+                .get(0);
+        cluster.release(new Till(new Till.Settings(3)));
+        return paid;
     }
 
     private static void call(AccountClient account, org.tallystick.model.Bytes call) throws Exception {
