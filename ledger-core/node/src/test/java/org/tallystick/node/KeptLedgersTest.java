@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
@@ -58,31 +59,32 @@ class KeptLedgersTest {
         return PrivateKey.fromSeed(Arrays.copyOf(new byte[] {(byte) number}, 32));
     }
 
-    private static Ledger open(Genesis genesis, Path store) {
+    private static LedgerBuilder node(Genesis genesis, Path store) {
         return Ledger.builder()
                 .genesis(genesis)
                 .identity(IDENTITY)
                 .storage(RocksDbStorage.at(store))
                 .transport(NettyTransport.listen("127.0.0.1", 0))
-                .engine(new BftEngine())
-                .open();
+                .engine(new BftEngine());
     }
 
-    /** Writes a ledger of two epochs into the new directory that is given; zip its content. */
+    /** Writes a ledger with two epochs and the code of a contract into the new directory that is given; zip its content. */
     public static void main(String[] words) throws IOException {
         Path directory = Files.createDirectory(Path.of(words[0]));
-        Genesis genesis = NodeSettings.founding("kept", List.of())
+        Genesis genesis = NodeSettings.founding("kept", List.of(new Notebook()))
                 .openNetwork()
                 .validator(IDENTITY.validator("first"))
                 .governance(new Governance(List.of(new Governor("first", ISSUE.to(), key(4).publicKey())), 1, 1))
                 .build();
         GenesisFile.save(directory.resolve("genesis.json"), genesis);
-        try (Ledger ledger = open(genesis, directory.resolve("store"))) {
+        try (Ledger ledger = node(genesis, directory.resolve("store"))
+                .contract(new Notebook())
+                .open()) {
             Call<?> role = new AccessContract.Grant(
                     new AccessContract.Holder("reader", ISSUE.to(), ""), AccessContract.Terms.UNLIMITED);
             Call<?> decision = new GovernanceContract.Propose(
                     ledger.governance().proposal(role, new Change.SetParameters(genesis.parameters())));
-            Stream.of(ISSUE, decision, ISSUE, ISSUE)
+            Stream.of(ISSUE, decision, ISSUE, new Notebook.WritePage(1, "kept"), ISSUE)
                     .forEach(call -> ledger.account(OWNER).call(call).join().resultOrThrow());
             ledger.operations().backup(directory.resolve("backup")).join();
             Files.write(
@@ -115,7 +117,7 @@ class KeptLedgersTest {
                             .findings())
                     .isEmpty();
         }
-        try (Ledger ledger = open(genesis, directory.resolve("store"));
+        try (Ledger ledger = node(genesis, directory.resolve("store")).open();
                 Ledger fresh = Ledger.builder()
                         .genesis(genesis)
                         .identity(Identity.of(key(5), Optional.empty()))
