@@ -37,8 +37,8 @@ final class NodeMutants {
                     "sequence numbers not spent by rejected transactions",
                     new Edit(
                             CORE + "internal/execution/Execution.java",
-                            "block.put( HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys), AccountValidator.encodeSequence(body.sequence() + 1)); boolean succeeded = outcome instanceof Outcome.Succeeded;",
-                            "boolean succeeded = outcome instanceof Outcome.Succeeded; if (succeeded) { block.put(HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys), AccountValidator.encodeSequence(body.sequence() + 1)); }")),
+                            "block.put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); boolean succeeded = outcome instanceof Outcome.Succeeded;",
+                            "boolean succeeded = outcome instanceof Outcome.Succeeded; if (succeeded) { block.put(lane, AccountValidator.encodeSequence(body.sequence() + 1)); }")),
             Mutant.of(
                     "final transactions stay in the pool",
                     new Edit(

@@ -90,9 +90,15 @@ public final class AccountValidator {
      */
     public Optional<Violation> check(SignedTransaction transaction, StateReads state, long time) {
         Transaction body = transaction.body();
+        return check(transaction, HashedKey.of(StateKey.lane(body.sender(), body.lane())), state, time);
+    }
+
+    /** The same for a caller that has hashed the key of the transaction's lane. */
+    Optional<Violation> check(SignedTransaction transaction, HashedKey lane, StateReads state, long time) {
+        Transaction body = transaction.body();
         Violation found = checkLimits(body, time);
         if (found == null) {
-            found = checkSequence(body, nextSequence(state, body.sender(), body.lane()));
+            found = checkSequence(body, nextSequence(state, lane));
         }
         if (found == null || found instanceof Violation.SequenceGap) {
             // A gap may close, so a stranger's signature counts more: who has no right to a number must not hold it.
@@ -184,7 +190,11 @@ public final class AccountValidator {
 
     /** The sequence number that a lane expects. */
     public static long nextSequence(StateReads state, AccountId account, int lane) {
-        Bytes stored = state.get(HashedKey.of(StateKey.lane(account, lane)));
+        return nextSequence(state, HashedKey.of(StateKey.lane(account, lane)));
+    }
+
+    private static long nextSequence(StateReads state, HashedKey lane) {
+        Bytes stored = state.get(lane);
         if (stored == null) {
             return 0;
         }

@@ -136,7 +136,8 @@ public final class Execution {
                     + MAX_RECEIPT_BYTES + " or " + mostChangedBytes));
         }
         Transaction body = transaction.transaction().body();
-        Optional<AccountValidator.Violation> violation = rules.check(transaction.transaction(), block, timestamp);
+        HashedKey lane = HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys);
+        Optional<AccountValidator.Violation> violation = rules.check(transaction.transaction(), lane, block, timestamp);
         if (violation.isPresent()) {
             return violation;
         }
@@ -144,11 +145,11 @@ public final class Execution {
         Optional<String> shortfall = bill.shortfall(body, transaction.size());
         return shortfall.isPresent()
                 ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
-                : execute(transaction, bill, own);
+                : execute(transaction, lane, bill, own);
     }
 
     private Optional<AccountValidator.Violation> execute(
-            EncodedTransaction transaction, Bill bill, BrakeLimits brakeLimits) {
+            EncodedTransaction transaction, HashedKey lane, Bill bill, BrakeLimits brakeLimits) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
@@ -177,9 +178,7 @@ public final class Execution {
             return Optional.of(new AccountValidator.Violation.ContractError(
                     "this call is valid only if it succeeds, but it ends with " + outcome, false));
         }
-        block.put(
-                HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys),
-                AccountValidator.encodeSequence(body.sequence() + 1));
+        block.put(lane, AccountValidator.encodeSequence(body.sequence() + 1));
         boolean succeeded = outcome instanceof Outcome.Succeeded;
         long written = succeeded ? own.sizeInBytes() : 0;
         if (succeeded) {
