@@ -68,7 +68,7 @@ class KeptLedgersTest {
                 .engine(new BftEngine());
     }
 
-    /** Writes a ledger with two epochs and the code of a contract into the new directory that is given; zip its content. */
+    /** Writes a ledger with two epochs and the code of a contract into the new directory that is given; zip its content, without RocksDB's LOG and OPTIONS files. */
     public static void main(String[] words) throws IOException {
         Path directory = Files.createDirectory(Path.of(words[0]));
         Genesis genesis = NodeSettings.founding("kept", List.of(new Notebook()))

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.codec.AccountCodec;
@@ -37,7 +38,10 @@ import org.tallystick.schema.SchemaDecoder;
 /**
  * The life of the guides' contract on four programs, none of which is ever restarted. Three of the four governors decide.
  * The operators of a, b and c consent by their votes; d runs whatever the governors decide.
+ *
+ * <p>It holds the programs to limits in seconds, so {@code .ci/acceptance} runs it while no other test does.
  */
+@Tag("alone")
 class ContractLifeIT extends Terminal {
     private static final List<String> FOUNDERS = List.of("a", "b", "c", "d");
     private static final ContractId GUESTBOOK = new ContractId("guestbook");
