@@ -165,6 +165,7 @@ public record ContractSchema(
      * result reads everything that any of them wrote. Where they differ, it has the labels of the latest.
      *
      * @param earlier schemas of the same contract that were in force before this one, oldest first
+     * @throws IllegalArgumentException when the result would be too large; never for the versions of a ledger
      */
     public ContractSchema withHistory(List<ContractSchema> earlier) {
         return earlier.isEmpty() ? this : SchemaUnion.of(earlier, this);

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.model.ContractId;
 import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
@@ -22,9 +23,6 @@ import org.tallystick.schema.ContractSchema.Table;
 final class SchemaJson {
     private static final int MAX_ITEMS = 10_000;
     private static final int MAX_DEPTH = 16;
-
-    /** The most types and values of enums that a schema has when each name is replaced by what it stands for. */
-    private static final int MAX_PARTS = 100_000;
 
     private final SortedMap<String, Object> types = new TreeMap<>();
 
@@ -263,8 +261,8 @@ final class SchemaJson {
 
         private void count(JsonNode at, int more) throws MalformedException {
             parts += more;
-            if (parts > MAX_PARTS) {
-                throw at.error("written out in full, the types have more than " + MAX_PARTS + " parts");
+            if (parts > SchemaUnion.MAX_PARTS) {
+                throw at.error("written out in full, the types have more than " + SchemaUnion.MAX_PARTS + " parts");
             }
         }
 

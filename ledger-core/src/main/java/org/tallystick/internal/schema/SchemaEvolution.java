@@ -99,7 +99,7 @@ public final class SchemaEvolution {
             problems = List.copyOf(evolution.problems.values());
         }
         if (problems.isEmpty()) {
-            problems = SchemaForm.problemsOfSize(next.withHistory(everInForce));
+            problems = SchemaForm.problemsOfSize(everInForce, next);
         }
         return problems.stream().limit(MAX_PROBLEMS).toList();
     }

@@ -46,11 +46,11 @@ final class SchemaForm {
     }
 
     /** Clients read a contract's whole history as one schema, so that must keep to the bounds of one. */
-    static List<String> problemsOfSize(ContractSchema withHistory) {
+    static List<String> problemsOfSize(List<ContractSchema> earlier, ContractSchema next) {
         try {
-            ContractSchema.parse(withHistory.toJson());
+            ContractSchema.parse(next.withHistory(earlier).toJson());
             return List.of();
-        } catch (MalformedException e) {
+        } catch (MalformedException | IllegalArgumentException e) {
             return List.of("the schema is too large, with all that earlier versions had: "
                     + SafeText.line(e.getMessage(), MAX_QUOTED));
         }
@@ -79,8 +79,16 @@ final class SchemaForm {
         if (type instanceof FieldType.Choice choice) {
             requireDistinct("the values of " + choice.name(), choice.values());
         } else if (type instanceof RecordType record) {
-            record.fields().forEach(field -> checkUse(record.name() + "." + field.name(), field.type()));
+            record.fields().forEach(field -> checkField(record.name() + "." + field.name(), field.type()));
         }
+    }
+
+    /** Every reader decodes by the schema and without a brake, so one byte must not become thousands of records. */
+    private void checkField(String where, FieldType type) {
+        if (type instanceof RecordType record && record.maxSize() == 0) {
+            problems.add(where + " holds nothing, as " + record.name() + " takes no bytes; remove the field");
+        }
+        checkUse(where, type);
     }
 
     private void checkUse(String where, FieldType type) {

@@ -18,9 +18,16 @@ import org.tallystick.schema.RecordType;
  * SchemaEvolution}: the latest type of a name reads all values of its earlier types.
  */
 public final class SchemaUnion {
+    /** The most records, types and values of enums that a schema has when each name is replaced by what it stands for. */
+    public static final int MAX_PARTS = 100_000;
+
     private final List<ContractSchema> versions;
     private final Map<String, FieldType> latest = new HashMap<>();
     private final Map<String, RecordType> renewed = new HashMap<>();
+    private final Map<String, Integer> partsByRecord = new HashMap<>();
+
+    /** The records and fields so far, written out in full. Small schemas can multiply one another. */
+    private int parts;
 
     private SchemaUnion(List<ContractSchema> versions) {
         this.versions = versions;
@@ -98,13 +105,24 @@ public final class SchemaUnion {
         RecordType record = latest.get(type.name()) instanceof RecordType last ? last : type;
         RecordType known = renewed.putIfAbsent(type.name(), record); // first, so that no history makes this endless
         if (known != null) {
+            count(partsByRecord.getOrDefault(type.name(), 1));
             return known;
         }
+        int partsBefore = parts;
+        count(1 + record.fields().size());
         List<RecordType.Field> fields = record.fields().stream()
                 .map(field -> new RecordType.Field(field.name(), renew(field.type()), field.published(), field.unit()))
                 .toList();
         RecordType made = new RecordType(record.name(), fields);
         renewed.put(made.name(), made);
+        partsByRecord.put(made.name(), parts - partsBefore);
         return made;
+    }
+
+    private void count(int more) {
+        parts += more;
+        if (parts > MAX_PARTS) {
+            throw new IllegalArgumentException("written out in full, the types have more than " + MAX_PARTS + " parts");
+        }
     }
 }

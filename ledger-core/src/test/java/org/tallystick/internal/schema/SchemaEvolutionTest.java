@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codec.CanonicalWriter;
@@ -240,6 +242,32 @@ class SchemaEvolutionTest {
         assertThat(ambiguous)
                 .allSatisfy(draft -> assertThat(SchemaEvolution.problems(List.of(), draft.version(1)))
                         .hasSize(1));
+    }
+
+    private static RecordType repeating(String name, FieldType type) {
+        return record(
+                name, IntStream.range(0, 40).mapToObj(i -> field("f" + i, type)).toArray(RecordType.Field[]::new));
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void twoSmallSchemasThatMultiplyEachOtherAreRefusedAtOnce() {
+        RecordType large = repeating("Large", repeating("Middle", repeating("Small", INT)));
+        SchemaDraft before = schema().event(repeating("Outer", repeating("Inner", holding(oneOf(PAY)))));
+
+        assertThat(problems(before, schema().event(holding(oneOf(large, PAY)))))
+                .singleElement()
+                .asString()
+                .contains("too large");
+    }
+
+    @Test
+    void aFieldThatTakesNoBytesIsRefused() {
+        assertThat(SchemaEvolution.problems(
+                        List.of(), schema().event(holding(PAY)).version(1)))
+                .singleElement()
+                .asString()
+                .contains("Pay takes no bytes");
     }
 
     @Test
