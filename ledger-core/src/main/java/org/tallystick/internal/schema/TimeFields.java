@@ -73,6 +73,7 @@ public final class TimeFields {
     public static LocalDate parseDate(String text) {
         LocalDate date = LocalDate.parse(text);
         requireYear(date.getYear(), "the date");
+        requireUsualText(date.toString(), text);
         return date;
     }
 
@@ -80,7 +81,15 @@ public final class TimeFields {
     public static YearMonth parseMonth(String text) {
         YearMonth month = YearMonth.parse(text);
         requireYear(month.getYear(), "the month");
+        requireUsualText(month.toString(), text);
         return month;
+    }
+
+    /** The JDK also takes a year such as +02026, which other clients refuse. */
+    private static void requireUsualText(String usual, String text) {
+        if (!usual.equals(text)) {
+            throw new IllegalArgumentException("expected a year of four digits, as in " + usual);
+        }
     }
 
     /** Reads a text such as {@code P30D} or {@code -PT1H30M}. */
