@@ -1,10 +1,16 @@
 package org.tallystick.internal.code;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Opcodes;
 import org.tallystick.contract.Query;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.schema.ContractSchema;
 
@@ -15,27 +21,49 @@ import org.tallystick.schema.ContractSchema;
 public final class QueryNames {
     private QueryNames() {}
 
-    /**
-     * The classes of some code that are queries of its schema.
-     *
-     * @throws InvalidCodeException when a class file is malformed
-     */
+    /** The classes of some code that are queries of its schema. A class file that cannot be read is none. */
     public static SortedSet<String> of(ContractCode code, ContractSchema schema) {
         Set<String> queries =
                 schema.queries().stream().map(query -> query.type().name()).collect(Collectors.toSet());
         SortedSet<String> names = new TreeSet<>();
         code.classes().forEach((name, classFile) -> {
-            ClassReferences type = ClassReferences.of(name, classFile);
-            if (type.parents().contains(Query.class.getName()) && queries.contains(simpleName(name, type))) {
+            if (simpleNameOfQuery(name, classFile).filter(queries::contains).isPresent()) {
                 names.add(name);
             }
         });
         return names;
     }
 
-    private static String simpleName(String name, ClassReferences type) {
-        return type.nesting()
-                .map(ClassReferences.Nesting::simpleName)
-                .orElse(name.substring(name.lastIndexOf('.') + 1));
+    /** Reads no generic signatures: the JVM loads a class with a malformed one. */
+    private static Optional<String> simpleNameOfQuery(String name, Bytes classFile) {
+        try {
+            ClassReader reader = new ClassReader(classFile.toArray());
+            if (!List.of(reader.getInterfaces()).contains(ClassNames.internal(Query.class.getName()))) {
+                return Optional.empty();
+            }
+            SimpleName found = new SimpleName(name);
+            reader.accept(found, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+            return Optional.ofNullable(found.simpleName);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) { // ASM does not check what it reads
+            return Optional.empty();
+        }
+    }
+
+    private static final class SimpleName extends ClassVisitor {
+        private final String self;
+        private String simpleName; // null for an anonymous class
+
+        SimpleName(String name) {
+            super(Opcodes.ASM9);
+            this.self = ClassNames.internal(name);
+            this.simpleName = name.substring(name.lastIndexOf('.') + 1);
+        }
+
+        @Override
+        public void visitInnerClass(String name, String outer, String inner, int access) {
+            if (self.equals(name)) {
+                simpleName = inner;
+            }
+        }
     }
 }

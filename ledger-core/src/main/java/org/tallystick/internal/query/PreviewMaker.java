@@ -3,8 +3,10 @@ package org.tallystick.internal.query;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.api.Preview;
@@ -13,14 +15,17 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.MembershipPreview;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.internal.chain.ChainView;
+import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -31,8 +36,21 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.storage.StorageException;
 
-/** Runs the calls of a proposal without effect, and describes them with the schemas of their contracts. May block. */
-record PreviewMaker(ContractSet contracts, ReleaseReview review, ChainView view, Locale reader) {
+/** Runs the calls of a proposal without effect, and describes them with the schemas of their contracts. May block. For one thread. */
+final class PreviewMaker {
+    private final ContractSet contracts;
+    private final ReleaseReview review;
+    private final ChainView view;
+    private final Locale reader;
+    private final Map<String, Optional<ContractSchema>> schemas = new HashMap<>();
+
+    PreviewMaker(ContractSet contracts, ReleaseReview review, ChainView view, Locale reader) {
+        this.contracts = contracts;
+        this.review = review;
+        this.view = view;
+        this.reader = reader;
+    }
+
     Preview make(Proposal proposal, Instant time) {
         List<ValueChange> changes = new ArrayList<>();
         Optional<MembershipPreview> validators = Optional.empty();
@@ -73,10 +91,19 @@ record PreviewMaker(ContractSet contracts, ReleaseReview review, ChainView view,
     }
 
     private Optional<ContractSchema> schema(String contract) {
-        return contracts
-                .find(new ContractId(contract))
-                .flatMap(Contract::asRecords)
-                .map(recordContract -> recordContract.codec().schema());
+        return schemas.computeIfAbsent(
+                contract,
+                name -> contracts
+                        .find(new ContractId(name))
+                        .flatMap(Contract::asRecords)
+                        .map(PreviewMaker::declaredSchema));
+    }
+
+    /** The voters of a release saw the labels that it declares. Its classes may have others. */
+    private static ContractSchema declaredSchema(RecordContract contract) {
+        return LoadedCode.codeOf(contract)
+                .map(code -> SchemaHistory.parse(code.schema()))
+                .orElseGet(() -> contract.codec().schema());
     }
 
     private ContractSchema requireSchema(String contract) throws MalformedException {

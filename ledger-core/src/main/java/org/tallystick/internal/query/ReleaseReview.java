@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tallystick.api.Preview;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.registry.RegistryContract;
@@ -23,6 +24,7 @@ import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 
 /** Tells what speaks against code, and what it would change, from its bytes and a state. Runs none of it; may block. */
@@ -49,8 +51,11 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
 
     /** A contract finds another by the class name of a query, so exactly one must go on answering to that name. */
     private List<String> brokenCallers(ContractCode next) {
-        List<ContractCode> before = versions.inForce().stream()
-                .flatMap(version -> version.code().stream())
+        Stream<Hash> inForce = versions.inForce().stream().flatMap(version -> version.code().stream());
+        Stream<Hash> coming = versions.coming().stream()
+                .filter(release -> !release.name().equals(next.id().name()))
+                .flatMap(release -> release.code().stream());
+        List<ContractCode> before = Stream.concat(inForce, coming)
                 .flatMap(hash -> contracts.code(hash, state).stream())
                 .toList();
         List<ContractCode> after = new ArrayList<>(before);
@@ -72,7 +77,7 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
                 }
             }
         });
-        return problems;
+        return problems.stream().distinct().toList();
     }
 
     /** The contracts that answer each query, by the name of its class. */
@@ -85,6 +90,7 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
                                 .add(code.id()));
             }
         }
+        byQuery.replaceAll((query, owners) -> owners.stream().distinct().toList());
         return byQuery;
     }
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.LedgerState;
@@ -43,11 +46,13 @@ import org.tallystick.contract.registry.RegistryContract.UploadsOf;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.proof.Claim;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.testkit.fees.Fee;
 import org.tallystick.testkit.fees.LimitedFee;
 import org.tallystick.testkit.fees.Neighbours;
@@ -257,6 +262,61 @@ class CodeUploadTest {
                 .singleElement()
                 .asString()
                 .contains("asking asks fee with the class " + Fee.Total.class.getName());
+    }
+
+    @Test
+    void aComingVersionCountsAmongThoseThatAsk() {
+        LedgerGovernance governance = fees.open().governance();
+        ContractCode asking = LedgerGovernance.codeOf(new Neighbours.Asking());
+        ContractCode namesake = LedgerGovernance.codeOf(new Neighbours.Namesake());
+        fees.decide(OWN, SECOND, fees.upload(OWN, asking).from(1_000));
+
+        assertThat(governance.review(namesake, Locale.ENGLISH).join().problems())
+                .singleElement()
+                .asString()
+                .contains("asking asks fee");
+    }
+
+    @Test
+    void aMalformedSignatureThatTheJvmIgnoresBreaksNoReview() {
+        LedgerGovernance governance = fees.open().governance();
+        SortedMap<String, Bytes> classes = new TreeMap<>(second.classes());
+        ClassWriter odd = new ClassWriter(0);
+        odd.visit(Opcodes.V17, Opcodes.ACC_FINAL, "org/example/Odd", "<", "java/lang/Object", null);
+        classes.put("org.example.Odd", Bytes.wrap(odd.toByteArray()));
+        ContractCode code =
+                new ContractCode(second.id(), 2, second.schema(), second.mainClass(), second.settings(), classes);
+        Release release = uploadUnchecked(code);
+
+        Preview preview =
+                governance.preview(governance.proposal(release), Locale.ENGLISH).join();
+        assertThat(preview.toString()).contains(code.hash().toHex());
+        fees.release(code);
+        assertThat(governance.review(code(3, 7), Locale.ENGLISH).join().problems())
+                .isEmpty();
+    }
+
+    @Test
+    void aPreviewUsesTheLabelsThatTheVotersSawAndNotThoseInTheClasses() {
+        LedgerGovernance governance = fees.open().governance();
+        ContractSchema real = SchemaHistory.parse(second.schema());
+        ContractSchema declared = new ContractSchema(
+                real.contract(),
+                real.version(),
+                real.calls(),
+                real.queries(),
+                real.events(),
+                real.reasons(),
+                real.tables(),
+                real.personal(),
+                new TreeMap<>(Map.of("en", new TreeMap<>(Map.of("Sell", "As reviewed: {cents}.")))));
+        fees.release(withSchema(declared.toJson()));
+
+        Preview preview = governance
+                .preview(governance.proposal(new Fee.Sell(100)), Locale.ENGLISH)
+                .join();
+
+        assertThat(preview.sentences()).containsExactly("As reviewed: 100.");
     }
 
     @Test
