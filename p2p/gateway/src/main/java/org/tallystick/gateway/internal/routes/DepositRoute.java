@@ -62,7 +62,9 @@ public final class DepositRoute {
         this.ledger = ledger;
         this.budgets = budgets;
         this.schemas = new SchemasInForce(ledger);
-        this.shares = new DepositShares(commitment -> attachments().isUnnamed(commitment));
+        this.shares = new DepositShares(
+                commitment -> attachments().isUnnamed(commitment),
+                () -> ledger.now().toEpochMilli());
     }
 
     public Route route() {

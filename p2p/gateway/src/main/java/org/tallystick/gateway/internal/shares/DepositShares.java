@@ -1,9 +1,12 @@
 package org.tallystick.gateway.internal.shares;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.model.Hash;
@@ -15,6 +18,9 @@ import org.tallystick.model.Hash;
  * <p>Each tier has its own room. The three together stay below the node's limit for unnamed deposits, so the host's own always
  * fit. Within a tier a group gets no more than is still free, and each narrower level half of that again. So no payer can take
  * the last of it from the others.
+ *
+ * <p>Every admitted account can have its deposit registered, without a call of any application's contract. Then it stays for
+ * years. So a client also has an allowance for all that it stores, which comes back evenly within a day.
  */
 public final class DepositShares {
     private static final long MEMORY_OF_TIER = 24L << 20;
@@ -25,9 +31,16 @@ public final class DepositShares {
 
     private static final long MIN_DISK = 256L << 10;
 
+    private static final long BYTES_A_DAY = 1L << 30;
+    private static final long DAY_MILLIS = 24 * 3_600_000;
+
     private final Predicate<Hash> isUnnamed;
+    private final LongSupplier millis;
     private final Set<Held> underWay = new HashSet<>(); // guarded by this, as the next
     private final Set<Held> onDisk = new HashSet<>();
+
+    /** When each client has its whole allowance again; only those that have not. */
+    private final Map<String, Long> refilledAt = new HashMap<>();
 
     /** What one deposit holds. */
     public final class Held {
@@ -47,13 +60,21 @@ public final class DepositShares {
                 commitment = stored;
                 if (stored.isEmpty()) {
                     onDisk.remove(this);
+                } else {
+                    refilledAt.put(payer.client(), refilledAfter(this, millis.getAsLong()));
                 }
             }
         }
     }
 
-    /** @param isUnnamed whether the node still has a deposit that no final call names; must not block */
-    public DepositShares(Predicate<Hash> isUnnamed) {
+    /**
+     * Makes shares of which nothing is taken.
+     *
+     * @param isUnnamed whether the node still has a deposit that no final call names; must not block
+     * @param millis the time
+     */
+    public DepositShares(Predicate<Hash> isUnnamed, LongSupplier millis) {
+        this.millis = millis;
         this.isUnnamed = isUnnamed;
     }
 
@@ -64,8 +85,12 @@ public final class DepositShares {
      */
     public synchronized Held take(GatewayPayer payer, long bytes) {
         onDisk.removeIf(held -> held.commitment.filter(isUnnamed.negate()).isPresent());
+        long now = millis.getAsLong();
+        refilledAt.values().removeIf(time -> time <= now);
         Held wanted = new Held(payer, bytes);
-        if (!fits(wanted, underWay, MEMORY_OF_TIER, MIN_MEMORY)) {
+        if (refilledAfter(wanted, now) - now > DAY_MILLIS) {
+            throw HttpProblem.busy("this client has deposited its 1 GiB for a day");
+        } else if (!fits(wanted, underWay, MEMORY_OF_TIER, MIN_MEMORY)) {
             throw HttpProblem.busy("this client has its share of the deposits under way");
         } else if (!fits(wanted, onDisk, DISK_OF_TIER, MIN_DISK)) {
             throw HttpProblem.busy("this client has its share of the deposits that no final call names."
@@ -74,6 +99,11 @@ public final class DepositShares {
         underWay.add(wanted);
         onDisk.add(wanted);
         return wanted;
+    }
+
+    private long refilledAfter(Held deposit, long now) {
+        long before = Math.max(now, refilledAt.getOrDefault(deposit.payer.client(), now));
+        return before + deposit.bytes * DAY_MILLIS / BYTES_A_DAY;
     }
 
     private static boolean fits(Held wanted, Set<Held> taken, long capacity, long minBytes) {

@@ -3,6 +3,7 @@ package org.tallystick.gateway.internal.shares;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,8 @@ class DepositSharesTest {
     private static final int LARGEST = 8 << 20;
 
     private final Set<Hash> unnamed = new HashSet<>();
-    private final DepositShares shares = new DepositShares(unnamed::contains);
+    private long now;
+    private final DepositShares shares = new DepositShares(unnamed::contains, () -> now);
 
     private static GatewayPayer member(String organisation, int account) {
         return new GatewayPayer(Tier.MEMBER, List.of(organisation, organisation + account));
@@ -54,6 +56,20 @@ class DepositSharesTest {
         assertThat(fill(member("town", 0), 1)).isEqualTo(342);
         unnamed.clear();
         assertThat(fill(member("town", 0), 1)).isEqualTo(342);
+    }
+
+    @Test
+    void aClientThatHasEachDepositNamedAtOnceStoresOneGibibyteADay() {
+        int stored = 0;
+        for (int round = 0; round < 50; round++) {
+            stored += fill(member("town", 0), LARGEST);
+            unnamed.clear();
+        }
+        assertThat(stored).isEqualTo(128);
+
+        now += Duration.ofHours(1).toMillis();
+        assertThat(fill(member("town", 0), LARGEST)).isEqualTo(5);
+        assertThat(fill(member("town", 1), LARGEST)).isPositive();
     }
 
     @Test
