@@ -183,17 +183,21 @@ public final class ContractCodec {
 
     /** Encodes the settings of a contract, which a node reads before it has the contract. Immutable. */
     public static final class SettingsCodec {
+        /** Voters' nodes read the settings of code that nobody has decided on. */
+        private static final int MAX_PARTS = 1_000;
+
         private final RecordType type;
         private final ValueCodec<Object> codec;
 
         /**
          * Derives the encoding of a record.
          *
-         * @throws IllegalArgumentException when a field has a type that contracts do not have
+         * @throws IllegalArgumentException when a field has a type that contracts do not have, or the record has more than
+         *     1,000 records and fields in it
          */
         @SuppressWarnings("unchecked")
         public SettingsCodec(Class<? extends Record> settings) {
-            RecordClasses classes = new RecordClasses();
+            RecordClasses classes = new RecordClasses(MAX_PARTS);
             this.type = classes.record(settings, false);
             this.codec = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
         }

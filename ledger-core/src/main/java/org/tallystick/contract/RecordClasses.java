@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -88,6 +89,25 @@ final class RecordClasses implements Binding {
     private boolean allowsPersonal; // the records are part of an attachment, and never stand on the ledger
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
 
+    private final int maxParts;
+    private int parts;
+
+    RecordClasses() {
+        this(SchemaUnion.MAX_PARTS);
+    }
+
+    /** A few records that use one another expand exponentially, and no brake counts this work; so it has a bound. */
+    RecordClasses(int maxParts) {
+        this.maxParts = maxParts;
+    }
+
+    private void count(Use use) {
+        if (++parts > maxParts) {
+            throw new IllegalArgumentException("written out in full, the records have more than " + maxParts
+                    + " parts, such as " + use.path() + "; use fewer fields, or nest them less deeply");
+        }
+    }
+
     /** A Java type as it is declared, with its annotations, and with the arguments of the type variables in it. */
     private record DeclaredType(AnnotatedType type, Map<TypeVariable<?>, DeclaredType> variables) {}
 
@@ -121,6 +141,7 @@ final class RecordClasses implements Binding {
     }
 
     private FieldType of(DeclaredType declared, Use use) {
+        count(use);
         Type type = declared.type().getType();
         if (type instanceof TypeVariable<?> variable && declared.variables().containsKey(variable)) {
             return of(declared.variables().get(variable), use);
@@ -207,6 +228,7 @@ final class RecordClasses implements Binding {
     }
 
     private RecordType record(Class<?> type, Map<TypeVariable<?>, DeclaredType> variables, Use use) {
+        count(use);
         if (!type.isRecord()) {
             throw unknown(type, use);
         } else if (type.isAnnotationPresent(Personal.class) && !allowsPersonal) {

@@ -58,6 +58,9 @@ public final class LoadedCode {
             return List.of();
         } catch (InvalidCodeException e) {
             return e.problems();
+        } catch (RuntimeException | LinkageError | AssertionError | AnnotationFormatError | StackOverflowError e) {
+            // One governor's bytes must not keep the others from listing and opposing its proposal.
+            return new InvalidCodeException(code.mainClass(), "its classes cannot be read: " + e).problems();
         }
     }
 
@@ -73,7 +76,13 @@ public final class LoadedCode {
             return new Brake(new BrakeLimits(0, 0, 0))
                     .run(() -> Optional.of(
                             constructorsOf(code).settingsCodec().orElseThrow().inWords(code.settings())));
-        } catch (MalformedException | RuntimeException | BrakeError | LinkageError | AnnotationFormatError e) {
+        } catch (MalformedException
+                | RuntimeException
+                | BrakeError
+                | LinkageError
+                | AssertionError
+                | AnnotationFormatError
+                | StackOverflowError e) {
             return Optional.of(code.settings().toHex());
         }
     }

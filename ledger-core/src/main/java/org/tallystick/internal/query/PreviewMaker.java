@@ -20,6 +20,7 @@ import org.tallystick.contract.governance.MembershipPreview;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.ContractSet;
@@ -83,10 +84,14 @@ final class PreviewMaker {
     }
 
     private List<Preview.CodeReview> releases(Proposal proposal) {
+        Map<Release, Preview.CodeReview> known = new HashMap<>(); // a proposal can repeat a release
         return proposal.calls().stream()
                 .flatMap(call -> RegistryState.release(call).stream())
                 .filter(release -> release.code().isPresent())
-                .map(release -> review.of(release, reader))
+                .map(release -> {
+                    Preview.CodeReview found = known.computeIfAbsent(release.from(0), any -> review.of(any, reader));
+                    return new Preview.CodeReview(release, found.difference(), found.problems());
+                })
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import static org.tallystick.internal.node.FeeLedger.fee;
 import static org.tallystick.internal.node.FeeLedger.id;
 import static org.tallystick.internal.node.FeeLedger.until;
 
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,8 +29,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.RecordComponentVisitor;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.LedgerState;
@@ -37,6 +41,7 @@ import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.RevertedException;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.registry.RegistryContract;
@@ -56,6 +61,7 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.testkit.fees.Fee;
 import org.tallystick.testkit.fees.LimitedFee;
 import org.tallystick.testkit.fees.Neighbours;
+import org.tallystick.testkit.fees.Overgrown;
 import org.tallystick.testkit.sim.SimContracts;
 
 /** How code gets on the ledger and leaves it, and what a governor cannot do to it. */
@@ -317,6 +323,48 @@ class CodeUploadTest {
                 .join();
 
         assertThat(preview.sentences()).containsExactly("As reviewed: 100.");
+    }
+
+    @Test
+    @Timeout(20)
+    void settingsThatGrowExponentiallyDoNotHoldUpAReview() throws Exception {
+        SortedMap<String, Bytes> classes = new TreeMap<>();
+        for (Class<?> type : Overgrown.class.getNestMembers()) {
+            try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+                classes.put(type.getName(), Bytes.wrap(in.readAllBytes()));
+            }
+        }
+        ContractCode code =
+                new ContractCode(second.id(), 2, second.schema(), Overgrown.class.getName(), zeros(1), classes);
+
+        assertThat(fees.open().governance().review(code, Locale.ENGLISH).get().difference())
+                .contains("Settings: 00");
+        assertThatThrownBy(() -> new RecordContract("overgrown", 1) {
+                    {
+                        value("tree", Overgrown.Tree.class);
+                    }
+                })
+                .hasMessageContaining("more than 100000 parts");
+    }
+
+    @Test
+    void settingsWithAnEndlesslyNestedTypeBreakNoReview() throws Exception {
+        String nested = "La<".repeat(12_000) + "La;" + ">;".repeat(12_000);
+        SortedMap<String, Bytes> classes = new TreeMap<>(second.classes());
+        ClassWriter out = new ClassWriter(0);
+        ClassVisitor nesting = new ClassVisitor(Opcodes.ASM9, out) {
+            @Override
+            public RecordComponentVisitor visitRecordComponent(String name, String descriptor, String signature) {
+                return super.visitRecordComponent(name, descriptor, nested);
+            }
+        };
+        new ClassReader(classes.get(Fee.Settings.class.getName()).toArray()).accept(nesting, 0);
+        classes.put(Fee.Settings.class.getName(), Bytes.wrap(out.toByteArray()));
+        ContractCode code =
+                new ContractCode(second.id(), 2, second.schema(), second.mainClass(), second.settings(), classes);
+
+        assertThat(fees.open().governance().review(code, Locale.ENGLISH).get().difference())
+                .contains("Settings: " + second.settings().toHex());
     }
 
     @Test
