@@ -255,6 +255,12 @@ final class RecordClasses implements Binding {
     }
 
     private RecordType.Field field(RecordComponent component, FieldType type) {
+        if (type instanceof RecordType record
+                && record.maxSize() == 0) { // no release takes it, and no field can be dropped
+            throw new IllegalArgumentException(
+                    component.getDeclaringRecord().getSimpleName() + "." + component.getName() + " holds nothing, as "
+                            + record.name() + " takes no bytes; remove the field");
+        }
         collectLabels(component.getDeclaringRecord().getSimpleName() + "." + component.getName(), component);
         Optional<String> unit =
                 Optional.ofNullable(component.getAnnotation(Unit.class)).map(Unit::value);

@@ -1,6 +1,7 @@
 package org.tallystick.internal.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.internal.schema.SchemaDraft.TILL;
 import static org.tallystick.internal.schema.SchemaDraft.choice;
 import static org.tallystick.internal.schema.SchemaDraft.field;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
@@ -268,6 +270,20 @@ class SchemaEvolutionTest {
                 .singleElement()
                 .asString()
                 .contains("Pay takes no bytes");
+    }
+
+    record Empty() {}
+
+    record Hollow(Empty nothing) {}
+
+    @Test
+    void noLedgerIsFoundedWithSuchAField() {
+        assertThatThrownBy(() -> new RecordContract("hollow", 1) {
+                    {
+                        value("hollow", Hollow.class);
+                    }
+                })
+                .hasMessageContaining("Hollow.nothing holds nothing");
     }
 
     @Test
