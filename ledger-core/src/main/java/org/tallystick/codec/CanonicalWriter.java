@@ -134,6 +134,7 @@ public final class CanonicalWriter {
      * @throws IllegalArgumentException when half of a surrogate pair stands alone in it, as no bytes can mean that
      */
     public CanonicalWriter text(String value) {
+        chargeCopy(value.length()); // also for a text that turns out to be too long
         if (isAscii(value)) {
             return ascii(value);
         }
@@ -202,13 +203,21 @@ public final class CanonicalWriter {
 
     /** A copy of what has been written. */
     public byte[] toArray() {
+        chargeCopy(size);
         return Arrays.copyOf(buffer, size);
     }
 
     /** The bytes written. */
     public Bytes toBytes() {
+        chargeCopy(size);
         // a full buffer is handed over, as whatever is written next makes a larger one
         return size == buffer.length ? Bytes.wrap(buffer) : Bytes.copyOf(buffer, 0, size);
+    }
+
+    private static void chargeCopy(int bytes) {
+        if (bytes >= MIN_BRAKED_BYTES) {
+            Brake.allocateIfEngaged(bytes);
+        }
     }
 
     private static void checkRange(long value, long max) {

@@ -29,9 +29,13 @@ public final class ContractRevert extends Exception {
         this.call = call;
     }
 
-    /** Reverts the call with a record of a {@link RecordContract}. */
+    /**
+     * Reverts the call with a record of a {@link RecordContract}.
+     *
+     * @throws IllegalArgumentException when the reason is no record
+     */
     public ContractRevert(Reason reason) {
-        this(reason.getClass().getSimpleName(), reason.toString(), reason, Bytes.EMPTY, null, OptionalInt.empty());
+        this(nameOf(reason), reason.toString(), reason, Bytes.EMPTY, null, OptionalInt.empty());
     }
 
     /**
@@ -42,6 +46,13 @@ public final class ContractRevert extends Exception {
      */
     public ContractRevert(String code, String message) {
         this(code, message, null, Bytes.EMPTY, null, OptionalInt.empty());
+    }
+
+    private static String nameOf(Reason reason) {
+        if (!reason.getClass().isRecord()) { // the name of a lambda's class differs between nodes
+            throw new IllegalArgumentException("a reason must be a record");
+        }
+        return reason.getClass().getSimpleName();
     }
 
     /** The code for programs: the name of the reason's record. */

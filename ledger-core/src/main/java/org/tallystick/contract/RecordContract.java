@@ -32,6 +32,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     private final Map<Class<?>, Rule<Object, Object>> rules = new HashMap<>();
     private final Map<Class<?>, Answer<Object, Object>> answers = new HashMap<>();
     private final List<ContractSchema.Table> tables = new ArrayList<>();
+    private final List<StateMap<?, ?>> ownTables = new ArrayList<>();
     private volatile ContractCodec codec;
 
     /** Executes a call. */
@@ -158,12 +159,14 @@ public abstract class RecordContract implements Contract<Call<?>> {
                 keyFields.add((ValueCodec<Object>) ValueCodec.of(field.type(), classes, name + "." + field.name()));
             }
         }
-        return new StateMap<>(
+        StateMap<K, V> table = new StateMap<>(
                 tables.size(),
                 (ValueCodec<K>) ValueCodec.of(keys, classes, "key of " + name),
                 (ValueCodec<V>) ValueCodec.of(values, classes, "value of " + name),
                 keyFields,
                 listed);
+        ownTables.add(table);
+        return table;
     }
 
     /**
@@ -179,6 +182,9 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @SuppressWarnings("unchecked")
     protected final <K, V> StateMap.Index<K, V> index(StateMap<K, V> table, String... fields) {
         requireUnderConstruction();
+        if (!ownTables.contains(table)) { // else a call could add an index to a table that is in use
+            throw new IllegalArgumentException("only the contract that has made a table can give it an index");
+        }
         ContractSchema.Table indexed = tables.get(table.number() - 1).withIndex(List.of(fields));
         tables.set(table.number() - 1, indexed);
         List<IndexedField> found = new ArrayList<>();

@@ -1,5 +1,6 @@
 package org.tallystick.internal.brake;
 
+import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -14,6 +15,12 @@ public final class Brake {
     /** Allocating, copying or comparing this many bytes is one step. */
     private static final int BYTES_OF_A_STEP = 4;
 
+    /** Up to this many links of a chain, or levels of a value, fit between two methods at the full depth. */
+    private static final int LINKS_OF_A_FRAME = 8;
+
+    private static final int BYTES_OF_A_LINK = 64;
+    private static final int BYTES_OF_A_TRACED_FRAME = 128;
+
     /** Has a value only while {@link #run} runs. */
     private static final ThreadLocal<Brake> CURRENT = new ThreadLocal<>();
 
@@ -21,6 +28,8 @@ public final class Brake {
     private long stepsLeft;
     private long bytesLeft;
     private int depth;
+    private int maxDepth;
+    private IdentityHashMap<Object, Long> chains; // made at first use
     private BrakeError stop;
 
     /** Work that may run the code of contracts. */
@@ -35,6 +44,7 @@ public final class Brake {
         this.limits = limits;
         this.stepsLeft = limits.steps();
         this.bytesLeft = limits.bytes();
+        this.maxDepth = limits.depth();
     }
 
     /** A brake for a query, a preview, or other use of a contract outside a block. */
@@ -79,6 +89,15 @@ public final class Brake {
         }
     }
 
+    static Brake current() {
+        Brake brake = CURRENT.get();
+        if (brake == null) {
+            CURRENT.remove();
+            throw BrakeError.here("the code of a contract was called outside a transaction or query");
+        }
+        return brake;
+    }
+
     private void requireNotStopped() {
         if (stop != null) {
             throw stop;
@@ -102,13 +121,9 @@ public final class Brake {
      * @param frames what its frame counts for in the depth
      */
     public static Brake enter(int steps, int frames) {
-        Brake brake = CURRENT.get();
-        if (brake == null) {
-            CURRENT.remove();
-            throw BrakeError.here("the code of a contract was called outside a transaction or query");
-        }
+        Brake brake = current();
         brake.depth += frames;
-        if (brake.depth > brake.limits.depth()) {
+        if (brake.depth > brake.maxDepth) {
             throw brake.tooDeep();
         }
         brake.step(steps);
@@ -141,6 +156,7 @@ public final class Brake {
         if (thrown instanceof Error error) {
             throw error;
         }
+        allocate((long) BYTES_OF_A_TRACED_FRAME * depth); // the depth at which it was thrown
         depth = ownDepth;
         step(steps);
     }
@@ -169,7 +185,28 @@ public final class Brake {
 
     /** The bytes of a value with all that it holds. Measuring is work too, and counts as such. */
     public long deepSize(Object value) {
-        return Sizes.deep(value, this, depth);
+        return Sizes.deep(value, this, 1, false);
+    }
+
+    /** The same for an operand of {@code equals}. Stops at a part that is equal only to itself, as JDKs share such objects. */
+    public long comparedSize(Object value) {
+        return Sizes.deep(value, this, 1, true);
+    }
+
+    /** How many stages, comparators, predicates or collectors of the JDK an object is made of. */
+    public long links(Object chain) {
+        return chains == null ? 0 : chains.getOrDefault(chain, 0L);
+    }
+
+    /** Follows a call that has added a link to some others. */
+    public void link(Object chain, long others) {
+        allocate(BYTES_OF_A_LINK);
+        if (chains == null) {
+            chains = new IdentityHashMap<>();
+        }
+        if (chains.putIfAbsent(chain, others + 1) == null) { // reversing a comparator twice gives the first again
+            nest(others + 1);
+        }
     }
 
     /** The bytes that an array of one more dimension takes, where an array of {@code inner} bytes is each element. */
@@ -190,15 +227,26 @@ public final class Brake {
                 : Sizes.BOXED_ELEMENT * (count < 0 ? Integer.MAX_VALUE : Math.min(count, Integer.MAX_VALUE));
     }
 
-    /** Stops where a value is nested so deeply that the JDK could run out of stack in it. */
-    void requireDepth(int nesting) {
-        if (nesting > limits.depth()) {
-            throw tooDeep();
+    /**
+     * Notes that the JDK will go some levels deep in a chain or a value. It could do so between any two methods of the contract,
+     * so from now on fewer of these fit on the stack.
+     */
+    void nest(long levels) {
+        if (levels > LINKS_OF_A_FRAME) {
+            maxDepth = (int) Math.min(maxDepth, (long) limits.depth() * LINKS_OF_A_FRAME / levels);
+            if (depth > maxDepth || maxDepth == 0) {
+                throw tooDeep();
+            }
         }
     }
 
+    BrakeError noValue(String kind) {
+        return stopped("uses equals on " + kind + ", which is no value");
+    }
+
     private BrakeError tooDeep() {
-        return stopped("nests more than %,d calls", limits.depth());
+        String counted = maxDepth < limits.depth() ? ", with those in chained streams, comparators or collections" : "";
+        return stopped("nests more than %,d calls" + counted, limits.depth());
     }
 
     private BrakeError tooManySteps() {
@@ -206,9 +254,13 @@ public final class Brake {
     }
 
     private BrakeError stopped(String format, long limit) {
+        return stopped(String.format(Locale.ROOT, format, limit));
+    }
+
+    private BrakeError stopped(String reason) {
         stepsLeft = -1;
         if (stop == null) {
-            stop = BrakeError.here("a stop by the brake: the code " + String.format(Locale.ROOT, format, limit));
+            stop = BrakeError.here("a stop by the brake: the code " + reason);
         }
         return stop;
     }

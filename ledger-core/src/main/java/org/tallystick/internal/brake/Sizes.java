@@ -5,9 +5,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.BaseStream;
+import java.util.stream.Collector;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -55,22 +60,45 @@ public final class Sizes {
             return 2L * BOXED_ELEMENT * map.size();
         } else if (value instanceof byte[] bytes) {
             return bytes.length;
+        } else if (value instanceof Class<?> type && type.isEnum()) { // an EnumMap has a place for each constant
+            return (long) ELEMENT * type.getEnumConstants().length;
         }
         return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
     }
 
     /** Takes a step for each part, so it ends for a list that holds itself, or another a billion times over. */
-    static long deep(Object value, Brake brake, int nesting) {
+    static long deep(Object value, Brake brake, int nesting, boolean isCompared) {
         long size = shallow(value);
         if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
             return size;
         }
-        brake.requireDepth(nesting);
+        if (isCompared) {
+            requireValue(value, brake);
+        }
+        brake.nest(nesting);
         for (Object part : partsOf(value)) {
             brake.step(2);
-            size += ELEMENT + deep(part, brake, nesting + 1);
+            size += ELEMENT + deep(part, brake, nesting + 1, isCompared);
         }
         return size;
+    }
+
+    private static void requireValue(Object value, Brake brake) {
+        if (value instanceof Enum<?> || value instanceof Record) {
+            return;
+        } else if (value instanceof Throwable) { // once code is hot, the JVM throws the same exception every time
+            throw brake.noValue("an exception");
+        } else if (value.getClass().isArray()) {
+            throw brake.noValue("an array");
+        } else if (value.getClass().isHidden()
+                || value instanceof Comparator<?>
+                || value instanceof Collector<?, ?, ?>) {
+            throw brake.noValue("a function");
+        } else if (value instanceof Iterator<?> || value instanceof BaseStream<?, ?>) {
+            throw brake.noValue("an iterator or a stream");
+        } else if (value instanceof Collection<?> && !(value instanceof List<?> || value instanceof Set<?>)) {
+            throw brake.noValue("a collection other than a list or a set");
+        }
     }
 
     private static boolean isSmall(Object value) {

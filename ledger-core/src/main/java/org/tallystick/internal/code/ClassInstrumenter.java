@@ -96,7 +96,8 @@ final class ClassInstrumenter extends ClassVisitor {
             throw new IllegalArgumentException(name + " has more than " + MAX_SLOTS + " variables and operands");
         }
         MethodVisitor out = super.visitMethod(access, name, descriptor, signature, thrown);
-        return whole.isTrivial() && !name.equals("toString")
+        // Reading a static field can run the initialiser of another class, and that of a third, and so on.
+        return whole.isTrivial() && !name.equals("toString") && !name.equals("<clinit>")
                 ? out
                 : new MethodInstrumenter(this, out, whole, name, descriptor);
     }
@@ -107,6 +108,13 @@ final class ClassInstrumenter extends ClassVisitor {
 
     Charge charge(String owner, String name, String descriptor) {
         return members.charge(owner, name, descriptor);
+    }
+
+    /** The descriptor of the static method that replaces a member. */
+    String replacement(String owner, String name, String descriptor, boolean hasReceiver) {
+        return hasReceiver
+                ? "(L" + members.declarer(owner, name, descriptor) + ";" + descriptor.substring(1)
+                : descriptor;
     }
 
     /**

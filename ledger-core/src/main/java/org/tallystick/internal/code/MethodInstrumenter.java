@@ -10,8 +10,11 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.Replacements;
 import org.tallystick.internal.brake.Sizes;
+import org.tallystick.internal.code.check.Charge;
 
 /**
  * Puts one method under the {@link Brake}. It needs expanded frames.
@@ -32,7 +35,11 @@ final class MethodInstrumenter extends StepCounter {
     /** A frame counts once more in the depth for each time that it has this many variables and operands. */
     private static final int SLOTS_OF_A_FRAME = 32;
 
+    /** The JVM needs much stack of its own to initialise a class. */
+    private static final int FRAMES_OF_AN_INITIALISER = 4;
+
     private static final int ADDED_STACK = 8;
+    private static final String REPLACEMENTS = Type.getInternalName(Replacements.class);
 
     private final ClassInstrumenter owner;
     private final StepCounter whole;
@@ -60,7 +67,8 @@ final class MethodInstrumenter extends StepCounter {
         this.descriptor = descriptor;
         this.brakeVariable = whole.maxLocals();
         this.depthVariable = brakeVariable + 1;
-        this.frames = 1 + (whole.maxLocals() + whole.maxStack()) / SLOTS_OF_A_FRAME;
+        this.frames = (name.equals("<clinit>") ? FRAMES_OF_AN_INITIALISER : 1)
+                + (whole.maxLocals() + whole.maxStack()) / SLOTS_OF_A_FRAME;
         this.charges = new SizeCharges(out, brakeVariable, depthVariable + 1);
     }
 
@@ -207,11 +215,21 @@ final class MethodInstrumenter extends StepCounter {
     @Override
     public void visitMethodInsn(int opcode, String type, String method, String signature, boolean isInterface) {
         boolean hasReceiver = opcode != Opcodes.INVOKESTATIC && !method.equals("<init>");
-        charges.invocation(owner.charge(type, method, signature), hasReceiver, method, signature);
+        Charge charge = owner.charge(type, method, signature);
         if (method.equals("<init>") && type.startsWith("java/") && type.endsWith("Exception")) {
             charges.stackTrace();
         }
-        super.visitMethodInsn(opcode, type, method, signature, isInterface);
+        if (charge == Charge.REPLACED) {
+            String replacement = owner.replacement(type, method, signature, hasReceiver);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, REPLACEMENTS, method, replacement, false);
+        } else {
+            charges.invocation(
+                    charge,
+                    hasReceiver,
+                    method,
+                    signature,
+                    () -> super.visitMethodInsn(opcode, type, method, signature, isInterface));
+        }
     }
 
     @Override

@@ -36,6 +36,7 @@ final class SizeCharges {
             "equals",
             "fill",
             "forEach",
+            "frequency",
             "get",
             "getOrDefault",
             "hashCode",
@@ -48,8 +49,20 @@ final class SizeCharges {
             "removeIf",
             "retainAll",
             "reverse",
-            "size",
             "startsWith");
+
+    /** Members that call {@code equals} on their operands, or on what these hold. */
+    private static final Set<String> USES_EQUALS = Set.of(
+            "contains",
+            "containsAll",
+            "containsValue",
+            "equals",
+            "frequency",
+            "indexOf",
+            "lastIndexOf",
+            "remove",
+            "removeAll",
+            "retainAll");
 
     private final MethodVisitor out;
     private final int brakeVariable;
@@ -76,9 +89,14 @@ final class SizeCharges {
         return maxLocals;
     }
 
-    /** Before a call of a method or constructor. */
-    void invocation(Charge charge, boolean hasReceiver, String name, String descriptor) {
+    /**
+     * Around a call of a method or constructor.
+     *
+     * @param call writes the call itself
+     */
+    void invocation(Charge charge, boolean hasReceiver, String name, String descriptor, Runnable call) {
         if (charge == Charge.NONE) {
+            call.run();
             return;
         }
         List<Operand> arguments = store(Type.getArgumentTypes(descriptor));
@@ -87,12 +105,28 @@ final class SizeCharges {
             out.visitInsn(Opcodes.DUP);
             operands.add(storeAfter(arguments));
         }
+        if (charge != Charge.LINK) {
+            chargeOperands(charge, name, operands, arguments);
+        }
+        arguments.forEach(this::load);
+        call.run();
+        if (charge == Charge.LINK) {
+            out.visitInsn(Opcodes.DUP);
+            loadBrake();
+            out.visitInsn(Opcodes.SWAP);
+            sum(operands, "links");
+            call("link", "(Ljava/lang/Object;J)V");
+        }
+    }
+
+    private void chargeOperands(Charge charge, String name, List<Operand> operands, List<Operand> arguments) {
+        String deepSize = USES_EQUALS.contains(name) ? "comparedSize" : "deepSize";
         loadBrake();
         switch (charge) {
             case SIZE -> sum(operands, "shallowSize");
-            case DEEP -> sum(operands, "deepSize");
+            case DEEP -> sum(operands, deepSize);
             case ARGUMENTS -> sum(arguments, "deepSize");
-            case PRODUCT -> product(operands);
+            case PRODUCT -> product(operands, deepSize);
             case COUNT -> {
                 out.visitLdcInsn((long) Sizes.ELEMENT);
                 load(arguments.stream()
@@ -108,7 +142,6 @@ final class SizeCharges {
             default -> throw new IllegalStateException("no instructions for the charge " + charge);
         }
         call(IN_PLACE.contains(name) ? "scan" : "allocate", "(J)V");
-        arguments.forEach(this::load);
     }
 
     /** Before texts are joined with {@code +}; the constants are those of the recipe. */
@@ -136,7 +169,7 @@ final class SizeCharges {
                 loadBrake();
                 load(operands.get(0));
                 out.visitFieldInsn(Opcodes.GETFIELD, field.getOwner(), field.getName(), field.getDesc());
-                call("deepSize", "(Ljava/lang/Object;)J");
+                call(name.equals("equals") ? "comparedSize" : "deepSize", "(Ljava/lang/Object;)J");
                 out.visitInsn(Opcodes.LADD);
             }
         }
@@ -190,11 +223,11 @@ final class SizeCharges {
         }
     }
 
-    private void product(List<Operand> operands) {
+    private void product(List<Operand> operands, String measure) {
         out.visitInsn(Opcodes.LCONST_0);
         for (Operand operand : operands) {
             if (operand.isObject()) {
-                measure(operand, "deepSize");
+                measure(operand, measure);
                 callStatic("product", "(JJ)J");
             }
         }

@@ -227,7 +227,9 @@ final class CodecBuilder {
                 (value, out) -> {
                     int index = constants.indexOf(value);
                     if (index < 0) {
-                        throw new IllegalArgumentException(what + " is one of " + type.values() + ", not " + value);
+                        // the text of any other object could be endless
+                        Object shown = value instanceof String || value instanceof Enum<?> ? value : value.getClass();
+                        throw new IllegalArgumentException(what + " is one of " + type.values() + ", not " + shown);
                     }
                     out.u8(index);
                 },

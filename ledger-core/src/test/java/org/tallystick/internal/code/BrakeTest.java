@@ -65,8 +65,8 @@ class BrakeTest {
 
         assertThatExceptionOfType(BrakeError.class)
                 .isThrownBy(() -> brake.run(() -> ask(hazard)))
-                .withMessageMatching(
-                        "a stop by the brake: the code \\w+ more than [\\d,]+ " + limit + " \\(Hazards.java:\\d+\\)");
+                .withMessageMatching("a stop by the brake: the code \\w+ more than [\\d,]+ " + limit
+                        + "[^(]* \\(Hazards.java:\\d+\\)");
     }
 
     @Test

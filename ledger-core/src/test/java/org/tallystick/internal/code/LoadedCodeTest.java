@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,6 +174,39 @@ class LoadedCodeTest {
 
         assertThat(LoadedCode.problems(code)).isEmpty();
         assertRefused(code, problem);
+    }
+
+    @Test
+    void initialisersThatOnlyReadOneAnotherCountInTheDepth() {
+        StringBuilder source = new StringBuilder("""
+                final class Chain extends RecordContract { Chain() { super("shop", 1); Object first = Link0.NEXT; } }
+                class Link40 { static final Object NEXT = null; }
+                """);
+        for (int i = 0; i < 40; i++) {
+            source.append("class Link" + i + " { static final Object NEXT = Link" + (i + 1) + ".NEXT; }");
+        }
+
+        assertThatExceptionOfType(InvalidCodeException.class)
+                .isThrownBy(() -> Compiled.of(source.toString()).code("Chain"))
+                .withMessageContaining("nests more than");
+    }
+
+    @Test
+    void aFewRecordsWithMillionsOfPartsAreRefused() {
+        StringBuilder source = new StringBuilder("""
+                final class Wide extends RecordContract { Wide() { super("shop", 1); value("all", Part0.class); } }
+                record Part6() {}
+                """);
+        for (int i = 0; i < 6; i++) {
+            String type = "Part" + (i + 1);
+            source.append(IntStream.range(0, 30)
+                    .mapToObj(field -> type + " f" + field)
+                    .collect(Collectors.joining(", ", "record Part" + i + "(", ") {}")));
+        }
+
+        assertThatExceptionOfType(InvalidCodeException.class)
+                .isThrownBy(() -> Compiled.of(source.toString()).code("Wide"))
+                .withMessageContaining("more than 50000 records and fields");
     }
 
     @Test

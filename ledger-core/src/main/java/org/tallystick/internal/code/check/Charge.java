@@ -15,5 +15,9 @@ public enum Charge {
     /** The value of the one {@code int} argument. */
     COUNT,
     /** The second argument minus the first. */
-    RANGE
+    RANGE,
+    /** The result calls its operands, as a stage of a stream does. The length of the chain counts against the depth. */
+    LINK,
+    /** Nothing beforehand: the brake's method of the same name in {@code Replacements} is called instead, and charges as it goes. */
+    REPLACED
 }

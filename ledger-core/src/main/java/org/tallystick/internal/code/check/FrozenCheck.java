@@ -130,6 +130,9 @@ public final class FrozenCheck {
     private void inspect(Held held) {
         Class<?> type = held.value().getClass();
         if (isOwn(type)) {
+            if (held.value() instanceof RecordContract contract) {
+                var unused = contract.codec(); // ends its construction, so that no call can add a table to it
+            }
             followFields(held, type, true);
         } else if (type == REVERSED) {
             follow(((Comparator<?>) held.value()).reversed(), held.holder(), false);

@@ -60,6 +60,11 @@ public final class Members {
                 : Charge.NONE;
     }
 
+    /** The type under which the allow list has a member, which must be on it. */
+    public String declarer(String owner, String name, String descriptor) {
+        return ((Target.Allowed) resolve(owner, AllowList.key(name, descriptor))).declarer();
+    }
+
     /** Looks for a member as the JVM does: in the class and its superclasses, then in the interfaces. */
     Target resolve(String owner, String member) {
         if (owner.startsWith("[")) {

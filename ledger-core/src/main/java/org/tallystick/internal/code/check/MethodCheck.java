@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -17,6 +18,9 @@ import org.tallystick.internal.code.check.Operand.Origin;
 /** Checks the instructions of one method. Each rule looks at the operands before the instruction is applied to them. */
 final class MethodCheck extends MethodVisitor {
     static final String ONE_THREAD = Advice.insteadOf("java/lang/Thread");
+
+    private static final Set<String> MAY_BE_A_REVERT =
+            Set.of("java/lang/Throwable", "java/lang/Exception", "org/tallystick/contract/ContractRevert");
 
     private final Site site;
     private final Members members;
@@ -73,7 +77,9 @@ final class MethodCheck extends MethodVisitor {
         if (refusedCatch != null) {
             site.refuse(
                     "catching " + Problems.simpleName(refusedCatch),
-                    "catch ContractRevert or RuntimeException, or use finally; an Error strikes each node elsewhere");
+                    refusedCatch.endsWith("Exception")
+                            ? "test for the case beforehand, or catch RuntimeException; JDKs differ in what they throw"
+                            : "catch ContractRevert or RuntimeException, or use finally; an Error strikes each node elsewhere");
         } else {
             requireKnown(stackCount, stackTypes);
         }
@@ -98,6 +104,10 @@ final class MethodCheck extends MethodVisitor {
             site.refuseFloatingPoint();
         } else if (opcode == Opcodes.MONITORENTER) {
             site.refuse("synchronized", ONE_THREAD);
+        } else if (opcode == Opcodes.ATHROW
+                && MAY_BE_A_REVERT.contains(stack.peek(0).type())) {
+            // Its reason could hand out what a comparator has captured, which FrozenCheck cannot see.
+            site.purity().effect(node, site.place(), "throwing what may be a ContractRevert");
         } else if (opcode == Opcodes.IALOAD) {
             stack.setOrigin(1, Origin.ANY); // reading is harmless also for an array of the compiler
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {

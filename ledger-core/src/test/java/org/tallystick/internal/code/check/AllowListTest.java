@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -20,9 +21,13 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.brake.Replacements;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.Members.Target;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Parameters;
 
 /** The allow list agrees with the JDK that runs the tests, and with the library. */
 class AllowListTest {
@@ -120,6 +125,38 @@ class AllowListTest {
     })
     void workInsideTheJdkHasACharge(String owner, String name, String descriptor, Charge charge) {
         assertThat(members.charge(owner, name, descriptor)).isEqualTo(charge);
+    }
+
+    @Test
+    void everyReplacedMemberHasItsReplacement() {
+        Set<String> replacements = declaredMembers(Replacements.class);
+        AllowList.types()
+                .forEach((owner, listed) -> listed.members().forEach((member, rule) -> {
+                    if (rule.charge() == Charge.REPLACED) {
+                        assertThat(replacements).containsAnyOf(member, member.replace("(", "(L" + owner + ";"));
+                    }
+                }));
+    }
+
+    /**
+     * Nodes of one protocol must accept the same code. So once the library is released with a protocol, its digest here is
+     * final: a change of the list needs a new protocol, and a new line. Charges are left out, since no receipt depends on them.
+     */
+    @Test
+    void theListChangesOnlyWithTheProtocol() {
+        Map<Integer, String> digestsByProtocol = Map.of(2, "3638f30bf592");
+        Set<String> lines = new TreeSet<>();
+        AllowList.types().forEach((owner, listed) -> {
+            lines.add(owner + " " + new TreeSet<>(listed.traits()) + " " + listed.parent());
+            listed.members()
+                    .forEach((member, rule) -> lines.add(
+                            List.of(owner, member, rule.pure(), rule.condition(), rule.charge() == Charge.REPLACED)
+                                    .toString()));
+        });
+
+        assertThat(Sha256.hash(Bytes.utf8(lines.toString())).toHex().substring(0, 12))
+                .as("the digest of the allow list; see 'Add a member to the list' in contract-code.md")
+                .isEqualTo(digestsByProtocol.get(Parameters.MAX_PROTOCOL));
     }
 
     private static Class<?> load(String name) throws ClassNotFoundException {

@@ -107,7 +107,7 @@ final class JdkBehaviour {
     }
 
     /** All that a contract can learn of an exception. */
-    private static String catchableAs(Class<?> thrown) {
+    static String catchableAs(Class<?> thrown) {
         return AllowList.types().containsKey(Type.getInternalName(thrown))
                 ? thrown.getSimpleName()
                 : catchableAs(thrown.getSuperclass());

@@ -30,7 +30,7 @@ class SameOnEveryJdkTest {
                 Month 9252fab02c74
                 Period 4efa044bed67
                 Short f68d7d7a1395
-                String 85ba911dff1e
+                String 6d6a0672658b
                 YearMonth dc3fb4e9a551
                 """);
     }
@@ -43,6 +43,16 @@ class SameOnEveryJdkTest {
     @Test
     void collectionsCallTheirFunctionsEquallyOftenAndInTheSameOrder() {
         assertThat(digest(new JdkBehaviour().collections())).isEqualTo("ef6a35989660");
+    }
+
+    @Test
+    void aCollectionThatChangesOnTheWayBehavesTheSame() {
+        assertThat(digest(new MisusedCollections().changedOnTheWay())).isEqualTo("e8afd920db10");
+    }
+
+    @Test
+    void aComparatorThatIsNoOrderIsAskedTheSame() {
+        assertThat(digest(new MisusedCollections().withoutAnOrder())).isEqualTo("4a5b531c6453");
     }
 
     private static String digest(String record) {

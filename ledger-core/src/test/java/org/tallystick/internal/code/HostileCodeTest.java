@@ -1,0 +1,133 @@
+package org.tallystick.internal.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.contract.Contract;
+import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.model.Bytes;
+
+/** Code that passes the check, and leaves the harm to the JDK or the library. The cases are in {@code Hostile.txt}. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class HostileCodeTest {
+    private static final Contract<?> HOSTILE =
+            LoadedCode.load(Compiled.of(source()).code("Hostile"));
+
+    private static String source() {
+        try (InputStream in = HostileCodeTest.class.getResourceAsStream("/code-samples/Hostile.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String ask(String name) throws Exception {
+        Bytes query = Bytes.utf8("Ask\0" + name + "\0");
+        Bytes answer = new Brake(BrakeLimits.LEADER).run(() -> HOSTILE.query(query, key -> Optional.empty()));
+        return CanonicalReader.of(answer).string("answer", 200);
+    }
+
+    private static void assertStopped(String name, String reason) {
+        assertThatExceptionOfType(BrakeError.class).isThrownBy(() -> ask(name)).withMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sorted",
+                "sortedByKey",
+                "secondKey",
+                "naturalOrder",
+                "reverseOrder",
+                "entriesByKey",
+                "entriesByValue",
+                "intoSet",
+                "mappedIntoSet",
+                "intoMap",
+                "intoGroups"
+            })
+    void comparingLongTextsIsChargedByTheirSize(String name) {
+        assertStopped(name, "steps");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "streamChain",
+                "numberChain",
+                "comparatorChain",
+                "keyChain",
+                "predicateChain",
+                "collectorChain",
+                "recordsInLists"
+            })
+    void aChainIsStoppedBeforeTheStackEnds(String name) {
+        assertStopped(name, "chained streams, comparators or collections");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "forEach, steps",
+        "lateSource, steps",
+        "subList, steps",
+        "subListChain, steps",
+        "sizeOfView, steps",
+        "writer, bytes",
+        "writerBytes, bytes",
+        "longKey, bytes",
+        "longValue, bytes",
+        "joined, bytes",
+        "caughtExceptions, bytes"
+    })
+    void workInsideAMemberIsCharged(String name, String limit) {
+        assertStopped(name, limit);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"equalExceptions", "equalIterators", "equalLambdas", "equalArrays", "equalViews"})
+    void equalsCannotShowWhichObjectsTheJvmShares(String name) {
+        assertStopped(name, "which is no value");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nameOfLambda, a reason must be a record",
+        "tableOfHelper, are registered in the constructor",
+        "indexByHelper, only the contract that has made a table",
+        "printedByCodec, not class java.util"
+    })
+    void theLibraryKeepsAndShowsNothingForAContract(String name, String message) {
+        assertThatRuntimeException().isThrownBy(() -> ask(name)).withMessageContaining(message);
+    }
+
+    /** The number was taken on Java 17. */
+    @Test
+    void sortingWithoutAnOrderGivesOneResult() throws Exception {
+        assertThat(ask("noOrder")).isEqualTo("true 972680809");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"growingMap", "growingSet", "growingList", "pieces", "sortedChain", "manyParts"})
+    void ordinaryWorkIsNotChargedForWhatItDoesNotTouch(String name) throws Exception {
+        assertThat(ask(name)).isEqualTo("done");
+    }
+
+    @Test
+    void replacedMembersMeanWhatTheyMeanInJava() throws Exception {
+        assertThat(ask("meaning")).isEqualTo("b,a,dd,cc a,b,cc,dd dd,cc,b,a cc,dd,a,b dd,x,a 1:b;a 2:dd;cc b");
+    }
+}
