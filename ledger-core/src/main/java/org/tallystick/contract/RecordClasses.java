@@ -53,9 +53,6 @@ import org.tallystick.schema.RecordType;
  */
 final class RecordClasses implements Binding {
     private static final int MAX_DEPTH = 8;
-    /** A record counts wherever it is used, so a few records that hold one another many times can have billions. */
-    private static final int MAX_PARTS = 50_000;
-
     private static final int MAX_LABEL_LENGTH = 500;
     private static final Map<Class<?>, Basic> BASIC = Map.ofEntries(
             Map.entry(Void.class, Basic.NOTHING),
@@ -89,7 +86,6 @@ final class RecordClasses implements Binding {
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<String, Class<?>> attached = new HashMap<>(); // by the name of Attachment<…>
     private final SortedMap<String, PersonalRecord> personalRecords = new TreeMap<>();
-    private int parts;
     private boolean allowsPersonal; // the records are part of an attachment, and never stand on the ledger
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
 
@@ -240,15 +236,8 @@ final class RecordClasses implements Binding {
                     use.path() + " is @Personal and must not stand on the ledger; write Attachment<"
                             + type.getSimpleName() + "> in the call, and keep its commitment");
         }
-        RecordComponent[] components = type.getRecordComponents();
-        parts += 1 + components.length;
-        if (parts > MAX_PARTS) {
-            parts = MAX_PARTS;
-            throw new IllegalArgumentException("with " + use.path() + " the contract has more than " + MAX_PARTS
-                    + " records and fields, each counted wherever it is used");
-        }
         List<RecordType.Field> fields = new ArrayList<>();
-        for (RecordComponent component : components) {
+        for (RecordComponent component : type.getRecordComponents()) {
             FieldType field =
                     of(new DeclaredType(component.getAnnotatedType(), variables), use.in(component.getName()));
             fields.add(field(component, field));

@@ -89,14 +89,22 @@ class JoinBySnapshotIT {
                     }
                 }
             }
+            cluster.release(new Visits());
+            account.call(new Visits().id(), new Visits().codec().encode(new Visits.Visit(7)))
+                    .get(30, TimeUnit.SECONDS)
+                    .resultOrThrow();
             long before = cluster.node(0).head().height();
-            Ledger joined = cluster.start(4, builder -> builder.snapshotSyncAbove(3));
+            Ledger joined =
+                    cluster.start(4, builder -> builder.snapshotSyncAbove(3).contract(new Visits()));
             Subscription early = joined.chain().subscribe(0, block -> {});
             await().atMost(Duration.ofSeconds(40)).until(() -> joined.head().height() >= before);
             assertThat(joined.chain().block(1).get(10, TimeUnit.SECONDS))
                     .as("came with the state alone")
                     .isEmpty();
             assertThat(joined.state().schemas().get("till").event(paid)).hasToString("Paid[cents=30000, fee=5]");
+            assertThat(joined.query(new Visits.VisitorsOf(7)).get(10, TimeUnit.SECONDS))
+                    .as("the released code came with the state")
+                    .isEqualTo(1L);
             assertThat(early.ended())
                     .failsWithin(Duration.ofSeconds(10))
                     .withThrowableThat()

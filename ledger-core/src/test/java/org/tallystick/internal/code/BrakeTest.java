@@ -100,6 +100,11 @@ class BrakeTest {
     }
 
     @Test
+    void anEnumMapIsChargedForEveryConstantOfItsClass() {
+        assertThat(Brake.forQuery().shallowSize(Hazard.class)).isEqualTo(8L * Hazard.values().length);
+    }
+
+    @Test
     void returningGivesTheDepthBack() throws Exception {
         Brake brake = Brake.forQuery();
         for (int i = 0; i < 2 * BrakeLimits.LEADER.depth(); i++) {

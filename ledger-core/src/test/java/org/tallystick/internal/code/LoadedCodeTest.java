@@ -206,7 +206,7 @@ class LoadedCodeTest {
 
         assertThatExceptionOfType(InvalidCodeException.class)
                 .isThrownBy(() -> Compiled.of(source.toString()).code("Wide"))
-                .withMessageContaining("more than 50000 records and fields");
+                .withMessageContaining("written out in full, the records have more than");
     }
 
     @Test
