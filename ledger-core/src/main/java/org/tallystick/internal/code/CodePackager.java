@@ -87,9 +87,15 @@ public final class CodePackager {
      */
     public static List<ContractCode> ofJar(Bytes jar, Map<String, String> settings) {
         ContractJar classes = ContractJar.read(jar);
+        return ofJar(classes, classes.contracts(), settings);
+    }
+
+    /** As {@link #ofJar(Bytes, Map)}, for the contracts with some binary names only. */
+    public static List<ContractCode> ofJar(
+            ContractJar classes, List<String> mainClasses, Map<String, String> settings) {
         Set<String> unused = new TreeSet<>(settings.keySet());
         List<ContractCode> codes = new ArrayList<>();
-        for (String mainClass : classes.contracts()) {
+        for (String mainClass : mainClasses) {
             Optional<String> key = unused.stream()
                     .filter(name -> ContractJar.isNamed(mainClass, name))
                     .findFirst();
@@ -98,7 +104,7 @@ public final class CodePackager {
         }
         if (!unused.isEmpty()) {
             throw new InvalidCodeException(
-                    "the jar", "there are settings for " + unused + ", but its contracts are " + classes.contracts());
+                    "the jar", "there are settings for " + unused + ", but its contracts are " + mainClasses);
         }
         return List.copyOf(codes);
     }

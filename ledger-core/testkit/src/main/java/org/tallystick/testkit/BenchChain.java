@@ -106,6 +106,13 @@ final class BenchChain {
         lastBlockTime = lastBlockTime.plus(by);
     }
 
+    void advanceTo(Instant time) {
+        if (time.isBefore(now())) {
+            throw new IllegalArgumentException("the bench is at " + now() + ", and cannot go back to " + time);
+        }
+        advance(Duration.between(now(), time));
+    }
+
     void skip(long blocks) {
         height += blocks;
         advance(BLOCK_INTERVAL.multipliedBy(blocks));

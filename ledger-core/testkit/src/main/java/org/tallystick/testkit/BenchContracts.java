@@ -1,6 +1,9 @@
 package org.tallystick.testkit;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,6 +18,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
@@ -129,8 +133,19 @@ final class BenchContracts {
         return inForce.containsKey(id);
     }
 
+    /** The code that a jar has of the classes that the test has given, with settings as JSON by the name of a class. */
+    List<ContractCode> codeIn(Path file, Map<String, String> settings) throws IOException {
+        ContractJar jar = ContractJar.read(Bytes.wrap(Files.readAllBytes(file)));
+        List<String> known = jar.contracts().stream().filter(this::hasClass).toList();
+        if (known.isEmpty()) {
+            throw new IllegalArgumentException(
+                    file + " has the contracts " + jar.contracts() + ", and this bench was given none of them");
+        }
+        return CodePackager.ofJar(jar, known, settings);
+    }
+
     /** Whether the test has given a contract whose class has a binary name. */
-    boolean hasClass(String name) {
+    private boolean hasClass(String name) {
         return clients.values().stream()
                 .anyMatch(own -> own.getClass().getName().equals(name));
     }

@@ -103,6 +103,13 @@ final class BenchMembers {
         return bench.query(new MembersContract.AllMembers());
     }
 
+    /** An account that can sign for a keeper. With members that is a governor's, as in the program, since it must be admitted. */
+    AccountId keeper() {
+        return isClosed()
+                ? chain.config().governance().orElseThrow().governors().get(0).account()
+                : bench.account("keeper");
+    }
+
     /** The organisation through whose node an account would send: its own, or else that of the first validator. */
     String organisationOf(AccountId account) throws ContractRevert {
         Optional<String> own = isClosed() ? bench.query(new MembersContract.OrganisationOf(account)) : Optional.empty();

@@ -1,7 +1,6 @@
 package org.tallystick.testkit;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,8 +35,6 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.GenesisState;
-import org.tallystick.internal.code.CodePackager;
-import org.tallystick.internal.code.ContractJar;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
@@ -169,7 +166,7 @@ public final class ContractBench {
 
     // Time
 
-    /** The block time of the next call: one second after that of the last, plus what {@link #advance} has added. */
+    /** The next call's block time: 2023-11-14T22:13:21Z at first, then a second more for each call, plus any {@link #advance}. */
     public Instant now() {
         return chain.now();
     }
@@ -177,6 +174,11 @@ public final class ContractBench {
     /** Moves the time of the next block ahead, without adding a block. */
     public void advance(Duration by) {
         chain.advance(by);
+    }
+
+    /** Moves the time of the next block to an instant; throws {@link IllegalArgumentException} if that is before {@link #now}. */
+    public void advanceTo(Instant time) {
+        chain.advanceTo(time);
     }
 
     /** Lets empty blocks pass, each of one second. */
@@ -210,14 +212,12 @@ public final class ContractBench {
      * @throws IllegalArgumentException when the jar has no class of such a contract; and as {@link #startFrom(ContractCode)}
      */
     public ContractBench startFrom(Path releasedJar) throws IOException {
-        ContractJar jar = ContractJar.read(Bytes.wrap(Files.readAllBytes(releasedJar)));
-        List<String> known =
-                jar.contracts().stream().filter(contracts::hasClass).toList();
-        if (known.isEmpty()) {
-            throw new IllegalArgumentException(
-                    releasedJar + " has the contracts " + jar.contracts() + ", and this bench was given none of them");
-        }
-        known.forEach(name -> startFrom(CodePackager.ofJar(jar, name, Optional.empty())));
+        return startFrom(releasedJar, Map.of());
+    }
+
+    /** The same with the settings that were released: a JSON object for the simple name of each class that gets some. */
+    public ContractBench startFrom(Path releasedJar, Map<String, String> settings) throws IOException {
+        contracts.codeIn(releasedJar, settings).forEach(this::startFrom);
         return this;
     }
 
@@ -283,9 +283,9 @@ public final class ContractBench {
         return decoded(() -> new BatchContract.Answers(all, contracts::codecOf, answers));
     }
 
-    /** As {@link #runDue(AccountId)}, signed by an account without rights. */
+    /** As {@link #runDue(AccountId)}, signed by an account without rights; on a ledger with members, by the first governor. */
     public int runDue() throws ContractRevert {
-        return runDue(account("keeper"));
+        return runDue(members.keeper());
     }
 
     /**

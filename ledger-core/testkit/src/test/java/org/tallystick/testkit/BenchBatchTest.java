@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.AmountBelowZero;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.StateValue;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.BalanceOf;
 import org.tallystick.contract.token.TokenContract.Issue;
@@ -33,6 +39,47 @@ class BenchBatchTest {
         assertThat(revert.call()).hasValue(1);
         assertThat(revert.reason()).containsInstanceOf(AmountBelowZero.class);
         assertThat(bench.query(new BalanceOf(asset, alice))).isEqualTo(Amount.of(5));
+    }
+
+    /** Rings once, years after the bench begins. */
+    public static final class Alarm extends RecordContract {
+        static final Instant TIME = Instant.ofEpochSecond(2_000_000_000);
+
+        public record Ring() implements Call<Void> {}
+
+        public record Due(Instant now) implements Query<Optional<Ring>> {}
+
+        private final StateValue<Boolean> hasRung = value("rung", Boolean.class);
+
+        public Alarm() {
+            super("alarm", 1);
+            act(Ring.class, (ring, context) -> hasRung.set(context, true));
+            query(
+                    Due.class,
+                    (due, state) ->
+                            due.now().isBefore(TIME) || hasRung.get(state).isPresent()
+                                    ? Optional.empty()
+                                    : Optional.of(new Ring()));
+        }
+    }
+
+    @Test
+    void dueCallsAreMadeOnALedgerWithMembersToo() throws ContractRevert {
+        ContractBench closed = new ContractBench(new Alarm());
+        closed.admit(closed.account("alice"), "town");
+        closed.advanceTo(Alarm.TIME.minusMillis(1));
+        assertThat(closed.runDue()).isZero();
+
+        closed.advanceTo(Alarm.TIME);
+
+        assertThat(closed.runDue()).isOne();
+        assertThat(closed.runDue()).isZero();
+    }
+
+    @Test
+    void theTimeBeginsWhereTheGuideSaysAndDoesNotGoBack() {
+        assertThat(bench.now()).isEqualTo("2023-11-14T22:13:21Z");
+        assertThatThrownBy(() -> bench.advanceTo(Instant.EPOCH)).hasMessageContaining("cannot go back");
     }
 
     @Test

@@ -79,9 +79,7 @@ class BenchVersionsTest {
         return new Counter(new Counter.Settings(number));
     }
 
-    @Test
-    void aTestGoesFromAReleasedJarThroughKeptCodeToItsOwnClass(@TempDir Path directory)
-            throws IOException, ContractRevert {
+    private static Path releasedJar(Path directory) throws IOException {
         Path jar = directory.resolve("counter-1.jar");
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
             for (Map.Entry<String, Bytes> file :
@@ -90,6 +88,26 @@ class BenchVersionsTest {
                 out.write(file.getValue().toArray());
             }
         }
+        return jar;
+    }
+
+    @Test
+    void aReleasedJarRunsWithTheSettingsThatTheTestNames(@TempDir Path directory) throws IOException, ContractRevert {
+        Path jar = releasedJar(directory);
+        ContractBench bench = new ContractBench(version(100));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> bench.startFrom(jar, Map.of("Conter", "{}")))
+                .withMessageContaining("settings for [Conter]");
+
+        bench.startFrom(jar, Map.of("Counter", "{\"version\": 7}"));
+
+        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(7);
+    }
+
+    @Test
+    void aTestGoesFromAReleasedJarThroughKeptCodeToItsOwnClass(@TempDir Path directory)
+            throws IOException, ContractRevert {
+        Path jar = releasedJar(directory);
         ContractCode second = CodePackager.of(version(10));
         ContractBench bench = new ContractBench(version(100)).startFrom(jar);
         assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(1);
