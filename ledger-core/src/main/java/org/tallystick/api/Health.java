@@ -67,7 +67,8 @@ public sealed interface Health {
 
         @Override
         public String suggestion() {
-            return "Validators are offline. Restart or reconnect: " + String.join(", ", names) + ".";
+            return "Validators are offline: " + String.join(", ", names)
+                    + ". Start or reconnect them; the health of one that runs says what it needs.";
         }
     }
 

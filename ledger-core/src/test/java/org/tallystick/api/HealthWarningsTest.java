@@ -26,7 +26,8 @@ class HealthWarningsTest {
     void theDescriptionHasEachWarningWithItsRemedy() {
         assertThat(running().describe()).isEqualTo("Calls become final.");
         assertThat(running(OFFLINE, DAMAGE).describe())
-                .isEqualTo("Calls become final. Validators are offline. Restart or reconnect: delft, gouda."
+                .isEqualTo("Calls become final. Validators are offline: delft, gouda."
+                        + " Start or reconnect them; the health of one that runs says what it needs."
                         + " The store has 3 damaged records. Check the disk, and repair the store.");
     }
 

@@ -129,14 +129,20 @@ public final class LoadedCode {
                         .fromJson(settings.get());
                 return describe(construct(constructors, encoded, classes), draft);
             }
-            Constructor<?> plain = constructors
-                    .plain()
-                    .orElseThrow(() -> new IllegalArgumentException("it needs settings, with the fields "
-                            + constructors.settingsCodec().orElseThrow().fieldNames()));
+            Constructor<?> plain = constructors.plain().orElseThrow(() -> settingsMissing(constructors));
             Contract<?> contract = instantiate(plain, classes);
             constructors.requireSettingsKept(contract);
             return describe(contract, draft);
         });
+    }
+
+    private static IllegalArgumentException settingsMissing(ContractConstructors constructors) {
+        String name =
+                constructors.withSettings().orElseThrow().getDeclaringClass().getName();
+        String simpleName = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
+        return new IllegalArgumentException("it needs settings, with the fields "
+                + constructors.settingsCodec().orElseThrow().fieldNames() + "; a command takes each as --set "
+                + simpleName + ".FIELD=VALUE, and a bench takes all in startFrom(jar, settings)");
     }
 
     /** The classes of some code, with the id, version, schema and settings of an instance. */

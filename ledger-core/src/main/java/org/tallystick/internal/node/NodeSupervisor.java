@@ -225,7 +225,7 @@ public final class NodeSupervisor {
     private synchronized void resumeIfPossible() {
         if (!closed && !away && code.shouldReplace(node)) {
             try {
-                trouble = "the node resumes";
+                trouble = "its operator has accepted the code that it lacked";
                 leave();
                 take(openNode());
             } catch (RuntimeException | Error e) {
@@ -300,7 +300,7 @@ public final class NodeSupervisor {
     /** Closes the current node. */
     private void leave() {
         away = true;
-        node.close(new LedgerException("the store failed and is being reopened: " + trouble));
+        node.close(new LedgerException("the node is being reopened: " + trouble));
     }
 
     /** No node is open; retries unless the store is damaged. */

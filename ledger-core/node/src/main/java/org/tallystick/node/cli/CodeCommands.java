@@ -15,11 +15,13 @@ import java.util.zip.ZipOutputStream;
 import org.tallystick.api.Health;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
@@ -84,10 +86,9 @@ final class CodeCommands {
                             "the ledger has no code " + hash + "; tallystick vote and tallystick status show hashes"));
             OwnerOnlyFile.create(file, jarOf(code), JdkProvider.random());
             String text = file + " has the classes of " + line(code) + ".";
-            if (code.settings().size() > 0) {
-                text += "\nThe hash also covers these encoded settings: "
-                        + code.settings().toHex();
-            }
+            text += LoadedCode.settingsInWords(code)
+                    .map(settings -> "\nThe hash also covers these settings: " + SafeText.line(settings))
+                    .orElse("");
             return new Reply(Exit.OK, text, json(code))
                     .with("file", file)
                     .with("settings", code.settings().toHex());

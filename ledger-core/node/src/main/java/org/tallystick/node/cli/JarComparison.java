@@ -5,7 +5,9 @@ import java.util.List;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Preview;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.model.ContractCode;
+import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
@@ -33,9 +35,23 @@ record JarComparison(List<String> differences) {
         return own.stream()
                 .filter(code -> code.id().name().equals(release.name()))
                 .findFirst()
-                .map(code ->
-                        governance.compare(release.code().orElseThrow(), code).join())
+                .map(code -> differences(governance, release.code().orElseThrow(), code))
                 .orElse(List.of("your jar has no such contract"));
+    }
+
+    private static List<String> differences(LedgerGovernance governance, Hash proposed, ContractCode own) {
+        List<String> lines = new ArrayList<>(governance.compare(proposed, own).join());
+        governance
+                .code(proposed)
+                .join()
+                .filter(code -> !code.settings().equals(own.settings()))
+                .ifPresent(code -> {
+                    lines.add("proposed settings: "
+                            + LoadedCode.settingsInWords(code).orElse("none"));
+                    lines.add(
+                            "your settings: " + LoadedCode.settingsInWords(own).orElse("none"));
+                });
+        return lines;
     }
 
     boolean isSame() {

@@ -19,6 +19,7 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 import picocli.CommandLine.Option;
 
@@ -97,7 +98,9 @@ record RunningNode(Ledger ledger, NodeSettings settings) {
 
     Exit.CommandFailure reverted(Outcome.Reverted why) throws MalformedException {
         String call = why.call().isPresent() ? "call " + (why.call().getAsInt() + 1) + ": " : "";
-        return Exit.REJECTED.because(call + why.code() + ": "
-                + decoder(why.contract().name()).schema().describe(why, "en"));
+        ContractSchema schema = decoder(why.contract().name()).schema();
+        String name =
+                schema.label(why.code(), "en").isPresent() ? why.code() + ": " : ""; // else the text begins with it
+        return Exit.REJECTED.because(call + name + schema.describe(why, "en"));
     }
 }

@@ -31,9 +31,12 @@ class ReleaseCommandsTest extends Terminal {
         public class Fee extends RecordContract {
             public record Settings(int percent) {}
             public record Percent() implements Query<Integer> {}
+            public record Waive() implements Call<Void> {}
+            public record Owed(int percent) implements Reason {}
             public Fee(Settings settings) {
                 super("fee", 1, settings);
                 query(Percent.class, (ask, state) -> settings.percent());
+                act(Waive.class, (waive, context) -> require(false, new Owed(settings.percent())));
             }
         }
         """;
@@ -62,7 +65,7 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(ok("a", "check-jar app.jar --set Fee.percent=1")).contains("counter 1, code ", "fee 1, code ");
         assertThat(hashOf("app.jar --set Fee.percent=1")).isNotEqualTo(hashOf("app.jar --set Fee.percent=999"));
         assertThat(ok("a", "check-jar app.jar --only Counter")).doesNotContain("fee");
-        fails("check-jar app.jar", Exit.CONTRACTS, "Fee", "percent");
+        fails("check-jar app.jar", Exit.CONTRACTS, "[percent]", "--set Fee.FIELD=VALUE");
         fails("check-jar app.jar --set Fee.percent=many", Exit.CONTRACTS, "percent");
         fails("check-jar app.jar --set Fee.percent=1 --set Fee.percent=2", Exit.USAGE, "each setting once");
         fails("check-jar app.jar --set Fe.percent=1", Exit.USAGE, "names Fe,", "[Counter, Fee]");
@@ -137,12 +140,18 @@ class ReleaseCommandsTest extends Terminal {
         String id = member("id", "a", "propose release one.jar --set Fee.percent=3 --key b.p12");
         assertThat(ok("a", "vote --jar one.jar --set Fee.percent=3"))
                 .contains(hashOf("one.jar --only Counter"), "Add", "Your jar has the same code.", "vote " + id);
-        fails("vote " + id + " --jar one.jar --set Fee.percent=4", Exit.CONTRACTS, "fee: the settings differ");
+        fails(
+                "vote " + id + " --jar one.jar --set Fee.percent=4",
+                Exit.CONTRACTS,
+                "fee: the settings differ",
+                "proposed settings: Settings[percent=3]",
+                "your settings: Settings[percent=4]");
         fails("vote " + id + " --jar two.jar --only Counter", Exit.CONTRACTS, "Step differs", "fee: your jar has no");
         assertThat(ok("a", "vote " + id + " --jar one.jar --set Fee.percent=3")).contains("carried out");
 
         until("a", "query fee Percent", "3");
         until("a", "status", "In force:   counter 1");
+        fails("call fee Waive", Exit.REJECTED, "tallystick: Owed[percent=3]");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("10");
         assertThat(ok("a", "propose call counter Add times=5 --dry-run")).contains("10 -> 15");
     }
@@ -174,6 +183,7 @@ class ReleaseCommandsTest extends Terminal {
 
         ok("a", "export-jar " + hash + " review.jar");
         assertThat(hashOf("review.jar")).isEqualTo(hash);
+        assertThat(ok("a", "export-jar fee fee.jar")).contains("these settings: Settings[percent=3]");
         fails("export-jar counter review.jar", Exit.USAGE, "exists already");
         fails("export-jar token token.jar", Exit.USAGE, "[counter, fee]");
         assertThat(ok("a", "accept " + "0".repeat(64))).contains("No code was accepted");
