@@ -228,7 +228,7 @@ final class StrictJson {
             throw error(
                     path,
                     "expected a whole number, without leading zeros, point or exponent, but found "
-                            + JsonNode.shorten(text));
+                            + JsonNode.shorten(text) + "; a decimal stands in quotes");
         }
         try {
             return Long.valueOf(text);

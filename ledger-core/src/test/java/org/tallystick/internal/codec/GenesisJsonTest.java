@@ -154,6 +154,7 @@ class GenesisJsonTest {
         assertRefused("[+1]", "expected a value, but found '+'");
         assertRefused("[01]", "expected a whole number");
         assertRefused("[--1]", "expected a whole number");
+        assertRefused("[0.21]", "a decimal stands in quotes");
     }
 
     @Test
