@@ -72,7 +72,8 @@ final class BoundedReader extends ClassReader {
 
     @Override
     public byte[] readBytes(int offset, int length) {
-        Objects.checkFromIndexSize(offset, length, size());
+        int classFileSize = size();
+        Objects.checkFromIndexSize(/* fromIndex= */ offset, /* size= */ length, /* length= */ classFileSize);
         spend(length);
         return super.readBytes(offset, length);
     }
