@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
@@ -33,6 +34,7 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
 
 /** Schema and encodings of a contract's records. Needs no node. Immutable, safe for use by several threads. */
 public final class ContractCodec {
@@ -217,11 +219,26 @@ public final class ContractCodec {
             return (Record) codec.decode(encoded);
         }
 
-        /** Encoded settings for people, in one line. Makes no instance of the record. */
-        public String inWords(Bytes encoded) throws MalformedException {
-            return ValueCodec.of(type, Binding.GENERIC, type.name())
-                    .decode(encoded)
-                    .toString();
+        /** Reads {@link #encode}, and makes no instance of the record. */
+        public RecordValue read(Bytes encoded) throws MalformedException {
+            return read(type, encoded);
+        }
+
+        /**
+         * As {@link #read(Bytes)}, and initialises no enum either.
+         *
+         * @param constantNames gives the names of an enum's constants, in order
+         * @throws IllegalArgumentException as the constructor does
+         */
+        public static RecordValue read(
+                Class<? extends Record> settings, Function<Class<?>, List<String>> constantNames, Bytes encoded)
+                throws MalformedException {
+            return read(new RecordClasses(MAX_PARTS, constantNames).record(settings, false), encoded);
+        }
+
+        private static RecordValue read(RecordType type, Bytes encoded) throws MalformedException {
+            return (RecordValue)
+                    ValueCodec.of(type, Binding.GENERIC, type.name()).decode(encoded);
         }
 
         /** The bytes of settings that are given as a JSON object with a member for each field. */

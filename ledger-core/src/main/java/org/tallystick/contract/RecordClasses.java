@@ -90,6 +90,7 @@ final class RecordClasses implements Binding {
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
 
     private final int maxParts;
+    private final Function<Class<?>, List<String>> constantNames;
     private int parts;
 
     RecordClasses() {
@@ -98,7 +99,17 @@ final class RecordClasses implements Binding {
 
     /** A few records that use one another expand exponentially, and no brake counts this work; so it has a bound. */
     RecordClasses(int maxParts) {
+        this(
+                maxParts,
+                type -> Arrays.stream(type.getEnumConstants())
+                        .map(value -> ((Enum<?>) value).name())
+                        .toList());
+    }
+
+    /** With another source of the names of an enum's constants than the enum itself, whose initialiser would run. */
+    RecordClasses(int maxParts, Function<Class<?>, List<String>> constantNames) {
         this.maxParts = maxParts;
+        this.constantNames = constantNames;
     }
 
     private void count(Use use) {
@@ -204,11 +215,9 @@ final class RecordClasses implements Binding {
 
     private FieldType.Choice choice(Class<?> enumType) {
         register(enumType.getSimpleName(), enumType);
-        List<String> constants = new ArrayList<>();
-        for (Object constant : enumType.getEnumConstants()) {
-            String name = ((Enum<?>) constant).name();
+        List<String> constants = constantNames.apply(enumType);
+        for (String name : constants) {
             collectLabels(enumType.getSimpleName() + "." + name, field(enumType, name));
-            constants.add(name);
         }
         return new FieldType.Choice(enumType.getSimpleName(), constants);
     }

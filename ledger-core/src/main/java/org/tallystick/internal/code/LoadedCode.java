@@ -20,6 +20,7 @@ import org.tallystick.internal.code.check.FrozenCheck;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.RecordValue;
 
 /** Turns the code of a version into a contract that runs in a class loader of its own. Safe for use by several threads. */
 public final class LoadedCode {
@@ -40,6 +41,7 @@ public final class LoadedCode {
         return open(code, limits, (constructors, classes) -> {
             Contract<?> contract = construct(constructors, code.settings(), classes);
             requireAsDeclared(code, describe(contract, code));
+            DeclaredSettings.requireTrue(code, constructors);
             if (contract instanceof RecordContract records) {
                 requireNone(code.mainClass(), UndeclaredWrites.in(code, records));
             }
@@ -65,17 +67,24 @@ public final class LoadedCode {
     }
 
     /**
-     * The settings of some code for people, such as {@code Settings(percent=3)}; empty if it has none. Runs none of the code.
-     * So settings with an enum, whose constants only its initialiser knows, are given in hexadecimal.
+     * The settings of some code for people, such as {@code Settings[percent=3]}; empty if it has none. Runs none of the code.
+     * Settings that cannot be read are given in hexadecimal.
      */
     public static Optional<String> settingsInWords(ContractCode code) {
         if (code.settings().size() == 0) {
             return Optional.empty();
         }
+        return Optional.of(settingsOf(code).map(RecordValue::toString).orElseGet(code.settings()::toHex));
+    }
+
+    /** The settings of some code; empty if it has none, or they cannot be read. Runs none of the code. */
+    public static Optional<RecordValue> settingsOf(ContractCode code) {
+        if (code.settings().size() == 0) {
+            return Optional.empty();
+        }
         try {
             return new Brake(new BrakeLimits(0, 0, 0))
-                    .run(() -> Optional.of(
-                            constructorsOf(code).settingsCodec().orElseThrow().inWords(code.settings())));
+                    .run(() -> Optional.of(DeclaredSettings.of(code, constructorsOf(code))));
         } catch (MalformedException
                 | RuntimeException
                 | BrakeError
@@ -83,7 +92,7 @@ public final class LoadedCode {
                 | AssertionError
                 | AnnotationFormatError
                 | StackOverflowError e) {
-            return Optional.of(code.settings().toHex());
+            return Optional.empty();
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -24,6 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Opcodes;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.brake.Brake;
 import org.tallystick.model.Bytes;
@@ -156,7 +162,27 @@ class CodePackagerTest {
     @Test
     void settingsWithAnEnumAreShownWithoutRunningIt() {
         assertThat(LoadedCode.settingsInWords(fee("Graded", "{\"grade\": \"HIGH\"}")))
-                .contains("01");
+                .contains("Settings[grade=HIGH]");
+    }
+
+    @Test
+    void anEnumThatDeclaresItsConstantsInAnotherOrderThanItMakesThemIsRefused() {
+        ContractCode code = fee("Graded", "{\"grade\": \"HIGH\"}");
+        ClassWriter forged = new ClassWriter(0);
+        ClassVisitor swapper = new ClassVisitor(Opcodes.ASM9, forged) {
+            @Override
+            public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
+                String other = Map.of("LOW", "HIGH", "HIGH", "LOW").getOrDefault(name, name);
+                return super.visitField(access, other, descriptor, signature, value);
+            }
+        };
+        SortedMap<String, Bytes> classes = new TreeMap<>(code.classes());
+        new ClassReader(classes.get("shop.Graded$Grade").toArray()).accept(swapper, 0);
+        classes.put("shop.Graded$Grade", Bytes.wrap(forged.toByteArray()));
+        ContractCode lying =
+                new ContractCode(code.id(), code.version(), code.schema(), code.mainClass(), code.settings(), classes);
+
+        assertRefused(() -> LoadedCode.load(lying), "other constants than its class declares");
     }
 
     @ParameterizedTest

@@ -1,0 +1,62 @@
+package org.tallystick.internal.code;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Opcodes;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
+import org.tallystick.schema.RecordValue;
+
+/** Reads the settings of code as voters see them: the constants of an enum come from its class file, so nothing runs. */
+final class DeclaredSettings {
+    private DeclaredSettings() {}
+
+    /** For code whose contract takes settings. */
+    static RecordValue of(ContractCode code, ContractConstructors constructors) throws MalformedException {
+        Class<?> settings = constructors.withSettings().orElseThrow().getParameterTypes()[0];
+        return ContractCodec.SettingsCodec.read(
+                settings.asSubclass(Record.class), type -> constantNames(type, code), code.settings());
+    }
+
+    /** Refuses a forged enum whose initialiser gives the settings another meaning than voters were shown. Runs code. */
+    static void requireTrue(ContractCode code, ContractConstructors constructors) throws MalformedException {
+        if (constructors.withSettings().isPresent()
+                && !constructors
+                        .settingsCodec()
+                        .orElseThrow()
+                        .read(code.settings())
+                        .equals(of(code, constructors))) {
+            throw new IllegalArgumentException("an enum in its settings has other constants than its class declares");
+        }
+    }
+
+    private static List<String> constantNames(Class<?> enumType, ContractCode code) {
+        if (ClassNames.isProvided(enumType.getName())) {
+            return Arrays.stream(enumType.getEnumConstants())
+                    .map(constant -> ((Enum<?>) constant).name())
+                    .toList();
+        }
+        return constantNames(code.classes().get(enumType.getName()));
+    }
+
+    private static List<String> constantNames(Bytes classFile) {
+        List<String> names = new ArrayList<>();
+        ClassVisitor collector = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
+                if ((access & Opcodes.ACC_ENUM) != 0) {
+                    names.add(name);
+                }
+                return null;
+            }
+        };
+        new ClassReader(classFile.toArray()).accept(collector, ClassReader.SKIP_CODE);
+        return names;
+    }
+}
