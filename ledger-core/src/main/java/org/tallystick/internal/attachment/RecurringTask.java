@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerClosedException;
+import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.model.SafeText;
 
 /**
@@ -51,6 +52,11 @@ final class RecurringTask {
     }
 
     private void ended(Throwable failure) {
+        if (failure != null && NodeResumingException.isBehind(Steps.causeOf(failure))) {
+            wake();
+            runtime.schedule(PAUSE_AFTER_FAILURE, this::rested);
+            return;
+        }
         runtime.schedule(failure == null ? pause : PAUSE_AFTER_FAILURE, this::rested);
         if (failure == null) {
             problem = Optional.empty();

@@ -67,7 +67,11 @@ public final class NodeLifecycle {
         while (now instanceof Phase.Running || now instanceof Phase.Starting) {
             if (phase.compareAndSet(now, new Phase.Failed(failure))) {
                 try {
-                    LOG.error("node {} has FAILED and left the network: {}", name, SafeText.line(failure.suggestion()));
+                    if (awaitsConsent(failure)) {
+                        LOG.warn("{}", logLine(failure));
+                    } else {
+                        LOG.error("{}", logLine(failure));
+                    }
                 } finally { // logging needs memory, which may be what is short
                     onFailure.forEach(action -> action.accept(failure));
                 }
@@ -75,6 +79,18 @@ public final class NodeLifecycle {
             }
             now = phase.get();
         }
+    }
+
+    /** To withhold consent is an operator's choice, and no fault. */
+    private static boolean awaitsConsent(Failure failure) {
+        return failure instanceof Failure.VersionMissing stopped
+                && stopped.missing().awaitsConsent();
+    }
+
+    String logLine(Failure failure) {
+        String what =
+                awaitsConsent(failure) ? " waits for its operator's consent: " : " has FAILED and left the network: ";
+        return "node " + name + what + SafeText.line(failure.suggestion());
     }
 
     /** Stops the node for something that was thrown. */

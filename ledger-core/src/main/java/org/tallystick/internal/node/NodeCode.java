@@ -26,6 +26,7 @@ final class NodeCode {
     private final HostCopies hostCopies;
     private final OperatorConsent consent;
     private final HistorySkip historySkip;
+    private volatile Optional<MissingVersion> resumingFrom = Optional.empty();
 
     NodeCode(NodeConfig config) {
         this.config = config;
@@ -80,8 +81,19 @@ final class NodeCode {
     }
 
     /** The version for whose acceptance a node has stopped. */
-    static Optional<MissingVersion> awaitedBy(NodeParts node) {
-        return stoppedFor(node).filter(MissingVersion::awaitsConsent);
+    Optional<MissingVersion> awaitedBy(NodeParts node) {
+        return stoppedFor(node).or(() -> resumingFrom).filter(MissingVersion::awaitsConsent);
+    }
+
+    /** Runs the replacement of a stopped node. Its health stays as it was meanwhile, and does not blame the disk. */
+    void whileResuming(NodeParts stopped, Runnable replacement) {
+        resumingFrom = stoppedFor(stopped);
+        try {
+            replacement.run();
+            LOG.info("the node no longer waits for code, and catches up");
+        } finally {
+            resumingFrom = Optional.empty();
+        }
     }
 
     /** Whether a node has stopped for lack of a version, and another in its place would get further. */

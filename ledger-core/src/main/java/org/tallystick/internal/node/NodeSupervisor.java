@@ -31,6 +31,7 @@ import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreDamageTracker;
+import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
@@ -225,9 +226,11 @@ public final class NodeSupervisor {
     private synchronized void resumeIfPossible() {
         if (!closed && !away && code.shouldReplace(node)) {
             try {
-                trouble = "its operator has accepted the code that it lacked";
-                leave();
-                take(openNode());
+                code.whileResuming(node, () -> {
+                    away = true;
+                    node.close(new NodeResumingException());
+                    take(openNode());
+                });
             } catch (RuntimeException | Error e) {
                 cannotOpen(e);
             }
@@ -372,7 +375,7 @@ public final class NodeSupervisor {
         if (end.isPresent()) {
             return new Health.Failed(end.get());
         }
-        Optional<MissingVersion> awaited = NodeCode.awaitedBy(node);
+        Optional<MissingVersion> awaited = code.awaitedBy(node);
         if (awaited.isPresent()) {
             return new Health.Stalled(new StallReport.VersionNeeded(awaited.get()));
         }
@@ -383,7 +386,7 @@ public final class NodeSupervisor {
         }
         Health now = node.health().health();
         boolean failedMeanwhile = now instanceof Health.Failed
-                && (isWaiting() || NodeCode.awaitedBy(node).isPresent());
+                && (isWaiting() || code.awaitedBy(node).isPresent());
         return failedMeanwhile ? health() : withServices(now);
     }
 

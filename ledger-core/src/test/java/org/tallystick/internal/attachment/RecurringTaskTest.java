@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.internal.runtime.NodeResumingException;
 
 class RecurringTaskTest {
 
@@ -36,6 +37,17 @@ class RecurringTaskTest {
         time.pass(PAUSE);
         rounds.get(1).complete(null);
         time.pass(Duration.ofMinutes(1));
+        assertThat(rounds).hasSize(2);
+    }
+
+    @Test
+    void aRoundThatMeetsAResumingNodeIsRepeatedAndIsNoProblem() {
+        task.wake();
+        time.passMoment();
+        rounds.get(0).completeExceptionally(new NodeResumingException());
+        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
+
+        assertThat(task.problem()).isEmpty();
         assertThat(rounds).hasSize(2);
     }
 

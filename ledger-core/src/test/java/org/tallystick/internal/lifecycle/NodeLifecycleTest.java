@@ -2,13 +2,29 @@ package org.tallystick.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.MissingVersion;
+import org.tallystick.model.Hash;
 
 class NodeLifecycleTest {
     private static final int NODES = 200_000;
+
+    @Test
+    void withheldConsentIsNotLoggedAsAFailure() {
+        NodeLifecycle node = new NodeLifecycle("one");
+        MissingVersion withheld =
+                new MissingVersion("fee", 2, 7, Optional.empty(), Optional.of(Hash.ZERO), Optional.empty());
+
+        assertThat(node.logLine(new Failure.VersionMissing(withheld)))
+                .contains("waits for")
+                .doesNotContain("FAILED");
+        assertThat(node.logLine(new Failure.Internal("a bug"))).contains("FAILED");
+    }
 
     /** What a node is told while it starts must not be dropped as if it were not alive. */
     @Test

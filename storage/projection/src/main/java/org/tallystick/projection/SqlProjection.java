@@ -36,6 +36,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -220,6 +221,9 @@ public final class SqlProjection implements Projection {
 
     /** Puts a failure into the status, and into the log unless it is the same as the last. */
     private void report(Throwable failure) {
+        if (NodeResumingException.isBehind(failure)) {
+            return;
+        }
         Status next = status.failing(SqlFaults.describe(failure));
         if (!next.problem().equals(status.problem()) && !cancelled) {
             LOG.warn("the projection waits for its database", SafeText.thrown(failure));
