@@ -7,6 +7,8 @@ import java.util.function.UnaryOperator;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Reason;
+import org.tallystick.contract.attachments.AttachmentRecords.UnknownClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
@@ -63,10 +65,21 @@ public final class RevertedException extends LedgerException {
             return plain + "contract " + reverted.contract() + ", which was asked";
         }
         try {
-            return decoder.schema().describe(decoder.reason(reverted), language);
+            return decoder.schema().describe(decoder.reason(reverted), language) + remedy(reverted, language);
         } catch (MalformedException e) {
             return plain + "values " + reverted.values().toHex();
         }
+    }
+
+    /** What the label cannot say: that stands on the ledger, and people at a page read it too. */
+    private static String remedy(Outcome.Reverted reverted, String language) {
+        if (!reverted.contract().equals(AttachmentsContract.ID)
+                || !reverted.code().equals(UnknownClass.class.getSimpleName())) {
+            return "";
+        }
+        return language.equals("nl")
+                ? " Een account met de rol controller van die organisatie maakt de klasse met de aanroep attachments SetClass."
+                : " An account with that organisation's role controller makes the class with the call attachments SetClass.";
     }
 
     /** The contract's own code, or the name of an {@link org.tallystick.model.Outcome.Cause}. */

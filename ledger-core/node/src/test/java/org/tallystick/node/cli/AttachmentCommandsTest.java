@@ -83,17 +83,20 @@ class AttachmentCommandsTest {
                 .contract(new Costs())
                 .found()) {
             Ledger ledger = cluster.start(0);
-            cluster.decide(new SetClass(
-                    new DataClass("town", "benefits"),
-                    1,
-                    0,
-                    List.of(ledger.nodeId().key())));
             NodeSettings settings = new NodeSettings("", Map.of(Setting.DIRECTORY, directory.toString()));
             settings.createKeys();
             node = new RunningNode(ledger, settings);
             Files.writeString(directory.resolve("scan.pdf"), "%PDF");
             Files.writeString(directory.resolve("fields"), "bill.child=Saartje\nbill.scan=scan.pdf\n");
             String claim = "call costs Claim @fields ";
+
+            assertThat(run(claim + "amount=5", Exit.REJECTED))
+                    .contains("town has no retention class benefits.", "role controller", "attachments SetClass");
+            cluster.decide(new SetClass(
+                    new DataClass("town", "benefits"),
+                    1,
+                    0,
+                    List.of(ledger.nodeId().key())));
 
             assertThat(run("call costs", Exit.USAGE)).contains("bill.child=TEXT [bill.age=INT] bill.scan=FILE");
             for (String mistake : List.of("amount=much", "amount=5 bill.age=Saartje", "amount=5 Saartje")) {
