@@ -14,7 +14,7 @@ public final class InvalidCodeException extends IllegalArgumentException {
         this(subject, List.of(problem));
     }
 
-    InvalidCodeException(String subject, List<String> problems) {
+    public InvalidCodeException(String subject, List<String> problems) {
         this(
                 subject,
                 problems.stream()

@@ -1,11 +1,14 @@
 package org.tallystick.node.cli;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.Preview;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
@@ -32,9 +35,12 @@ record JarComparison(List<String> differences) {
     }
 
     private static List<String> differences(LedgerGovernance governance, Release release, List<ContractCode> own) {
+        // With several proposals open, the jar was packaged under the settings of each.
+        Optional<Bytes> settings =
+                governance.code(release.code().orElseThrow()).join().map(ContractCode::settings);
         return own.stream()
                 .filter(code -> code.id().name().equals(release.name()))
-                .findFirst()
+                .max(Comparator.comparing(code -> settings.equals(Optional.of(code.settings()))))
                 .map(code -> differences(governance, release.code().orElseThrow(), code))
                 .orElse(List.of("your jar has no such contract"));
     }

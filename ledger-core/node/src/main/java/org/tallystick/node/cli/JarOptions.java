@@ -8,12 +8,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.ContractJar;
 import org.tallystick.internal.code.InvalidCodeException;
 import org.tallystick.internal.codec.JsonText;
@@ -41,6 +39,11 @@ final class JarOptions {
 
     /** Checks and packages the contracts of jars. A failure lists the problems of all of them. */
     List<ContractCode> packageAll(List<Path> jars) throws IOException {
+        return requireDistinctNames(packageAll(jars, List.of()));
+    }
+
+    /** The same with settings from the ledger for what {@code --set} leaves out; a contract comes once for each of them. */
+    List<ContractCode> packageAll(List<Path> jars, List<LedgerSettings> onLedger) throws IOException {
         Map<String, Object> settings = settingsByClass();
         Set<String> unusedNames = new TreeSet<>(only);
         unusedNames.addAll(settings.keySet());
@@ -56,7 +59,8 @@ final class JarOptions {
                 }
                 unusedNames.removeIf(name -> ContractJar.isNamed(mainClass, name));
                 try {
-                    packaged.add(CodePackager.ofJar(jar, mainClass, settingsOf(mainClass, settings)));
+                    packaged.addAll(
+                            new JarContract(jar, mainClass, settingsOf(mainClass, settings)).packaged(onLedger));
                 } catch (InvalidCodeException e) {
                     problems.add(mainClass + ":");
                     e.problems().forEach(problem -> problems.add("- " + problem));
@@ -69,7 +73,6 @@ final class JarOptions {
         } else if (!problems.isEmpty()) {
             throw Exit.CONTRACTS.because("no node would run this code; nothing was done", problems);
         }
-        requireDistinctNames(packaged);
         return packaged;
     }
 
@@ -124,14 +127,16 @@ final class JarOptions {
         }
     }
 
-    private static Optional<String> settingsOf(String mainClass, Map<String, Object> settings) {
+    private static Map<?, ?> settingsOf(String mainClass, Map<String, Object> settings) {
         return settings.entrySet().stream()
                 .filter(named -> ContractJar.isNamed(mainClass, named.getKey()))
                 .findFirst()
-                .map(named -> JsonText.compact(named.getValue()));
+                .<Map<?, ?>>map(named -> (Map<?, ?>) named.getValue())
+                .orElse(Map.of());
     }
 
-    private static void requireDistinctNames(List<ContractCode> packaged) {
+    /** Returns the code, unless two of it are the same contract. */
+    static List<ContractCode> requireDistinctNames(List<ContractCode> packaged) {
         Map<ContractId, String> classes = new HashMap<>();
         for (ContractCode code : packaged) {
             String other = classes.put(code.id(), code.mainClass());
@@ -140,5 +145,6 @@ final class JarOptions {
                         + code.id().name() + "; remove one, or choose with --only");
             }
         }
+        return packaged;
     }
 }

@@ -84,7 +84,7 @@ final class ProposeCommand implements Remote {
     private List<String> changes;
 
     @Override
-    public List<ContractCode> packageJars(Tallystick caller) throws IOException {
+    public List<ContractCode> packageJars(Tallystick caller) throws IOException, InterruptedException {
         List<Path> jars = ContractCommands.splitAtPlus(changes).stream()
                 .filter(ProposeCommand::isRelease)
                 .map(words -> caller.file(words.get(1)))
@@ -92,7 +92,13 @@ final class ProposeCommand implements Remote {
         if (height < 0 || (height > 0 && jars.isEmpty())) {
             throw Exit.USAGE.because("--height is the number of a block, and goes with release JAR");
         }
-        return jarOptions.packageAll(jars);
+        List<LedgerSettings> onLedger = jars.isEmpty() ? List.of() : caller.ledgerSettings("propose", "release");
+        return JarOptions.requireDistinctNames(jarOptions.packageAll(jars, onLedger));
+    }
+
+    @Override
+    public List<Hash> sourcesOfSettings(RunningNode node) {
+        return List.copyOf(LedgerSettings.latestCode(node).values());
     }
 
     private static boolean isRelease(List<String> words) {
@@ -138,7 +144,7 @@ final class ProposeCommand implements Remote {
         Preview preview = previewOrThrow(node, calls);
         CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal()))
                 .join();
-        return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result);
+        return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result, List.of(governor.id()));
     }
 
     private Preview previewOrThrow(RunningNode node, List<EncodedCall> calls) {

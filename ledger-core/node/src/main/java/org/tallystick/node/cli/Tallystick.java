@@ -9,6 +9,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
@@ -73,6 +75,7 @@ import picocli.CommandLine.ScopeType;
         })
 public final class Tallystick {
     static final String FILE = "tallystick.properties";
+    private static final String ASK_SETTINGS = "--ledger-settings";
     private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     @Option(
@@ -84,6 +87,10 @@ public final class Tallystick {
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print one JSON object.")
     private boolean json;
+
+    /** Makes a command that takes jars tell the settings for them, and do nothing else. */
+    @Option(names = ASK_SETTINGS, hidden = true)
+    private boolean asksSettings;
 
     @Option(
             names = {"-h", "--help"},
@@ -116,7 +123,12 @@ public final class Tallystick {
         }
 
         /** Packages the jars that the command names, where it was typed. {@link Tallystick#packagedCode} has the result. */
-        default List<ContractCode> packageJars(Tallystick program) throws IOException {
+        default List<ContractCode> packageJars(Tallystick program) throws IOException, InterruptedException {
+            return List.of();
+        }
+
+        /** The code on the ledger from which the command's jars take their settings. */
+        default List<Hash> sourcesOfSettings(RunningNode node) {
             return List.of();
         }
 
@@ -252,6 +264,9 @@ public final class Tallystick {
         }
         boolean isInNode = node.isPresent();
         if (command instanceof Remote remote) {
+            if (isInNode && asksSettings) {
+                return say(LedgerSettings.reply(node.get(), remote.sourcesOfSettings(node.get())));
+            }
             return isInNode ? say(remote.run(node.get())) : send(remote, words);
         } else if (command instanceof Local local && !isInNode) {
             return say(local.run(this));
@@ -265,6 +280,23 @@ public final class Tallystick {
         CallerFiles withCode = files.with(command.packageJars(this));
         List<String> forNode = command.wordsForNode(List.of(words), files);
         return ControlSocket.send(settings(), command.patience(), withCode, forNode, out, err);
+    }
+
+    /** Asks the node for the settings of a command's {@linkplain Remote#sourcesOfSettings sources}. */
+    List<LedgerSettings> ledgerSettings(String... command) throws IOException, InterruptedException {
+        List<String> words = Stream.concat(Stream.of(ASK_SETTINGS, "--json"), Stream.of(command))
+                .toList();
+        StringWriter answer = new StringWriter();
+        StringWriter problem = new StringWriter();
+        int code = ControlSocket.send(settings(), Duration.ZERO, files, words, answer, problem);
+        if (code != Exit.OK.ordinal()) {
+            throw Exit.values()[code].because(problem.toString().strip().replaceFirst("^tallystick: ", ""));
+        }
+        try {
+            return LedgerSettings.parse(answer.toString());
+        } catch (MalformedException e) {
+            throw Exit.FAILED.because("the settings on the ledger cannot be read: " + e.getMessage());
+        }
     }
 
     private static boolean asksForHelp(CommandLine.ParseResult parsed) {

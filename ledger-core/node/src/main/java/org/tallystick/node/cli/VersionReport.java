@@ -58,7 +58,7 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
     }
 
     /** Code with a problem is left out, as no consent would make it run. */
-    private static List<Hash> withheldIn(Health health) {
+    static List<Hash> withheldIn(Health health) {
         List<Health.MissingVersion> missing = new ArrayList<>(health.warningsOf(Health.MissingVersion.class));
         if (health instanceof Health.Stalled stalled
                 && stalled.report() instanceof Health.StallReport.VersionNeeded needed) {

@@ -9,18 +9,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Preview;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
+import org.tallystick.model.Validator;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import picocli.CommandLine;
@@ -61,8 +65,26 @@ final class VoteCommand implements Remote {
     private String id;
 
     @Override
-    public List<ContractCode> packageJars(Tallystick caller) throws IOException {
-        return jarOptions.packageAll(jars.stream().map(caller::file).toList());
+    public List<ContractCode> packageJars(Tallystick caller) throws IOException, InterruptedException {
+        String[] command = id == null ? new String[] {"vote"} : new String[] {"vote", "--", id};
+        List<LedgerSettings> onLedger = jars.isEmpty() ? List.of() : caller.ledgerSettings(command);
+        return jarOptions.packageAll(jars.stream().map(caller::file).toList(), onLedger);
+    }
+
+    /** The proposed code, and that of the other contracts, which a jar may hold as well. */
+    @Override
+    public List<Hash> sourcesOfSettings(RunningNode node) {
+        List<Release> proposed = node.governance().open().stream()
+                .filter(open ->
+                        node.isAlive(open) && (id == null || open.id().toHex().equals(id)))
+                .flatMap(open -> preview(node, open).releases().stream())
+                .map(Preview.CodeReview::release)
+                .toList();
+        Map<String, Hash> others = LedgerSettings.latestCode(node);
+        proposed.forEach(release -> others.remove(release.name()));
+        return Stream.concat(proposed.stream().flatMap(release -> release.code().stream()), others.values().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -134,12 +156,23 @@ final class VoteCommand implements Remote {
                 if (!retract && !oppose) {
                     requireFitToApprove(node, preview);
                 }
-                CallResult<Void> result = signing.at(node).call(vote(open)).join();
-                return replyAfterVote(node, open.id(), preview, result);
+                AccountClient governor = signing.at(node);
+                CallResult<Void> result = governor.call(vote(open)).join();
+                List<AccountId> approvals = new ArrayList<>(open.approvals());
+                approvals.remove(governor.id());
+                if (!retract && !oppose) {
+                    approvals.add(governor.id());
+                }
+                return replyAfterVote(node, open.id(), preview, result, approvals);
             }
         }
-        throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them."
-                + " If a release has passed without you, see tallystick status");
+        List<Hash> withheld = VersionReport.withheldIn(node.ledger().health());
+        String remedy = withheld.isEmpty()
+                ? " If a release has passed without you, consent with tallystick accept HASH; tallystick status shows the hash"
+                : " A release has passed, and this node lacks your consent. To give it:";
+        throw Exit.REJECTED.because(
+                "this node knows no open proposal " + id + "; tallystick vote lists them." + remedy,
+                withheld.stream().map(code -> "tallystick accept " + code).toList());
     }
 
     private static Preview preview(RunningNode node, OpenProposal open) {
@@ -160,8 +193,13 @@ final class VoteCommand implements Remote {
                 : new GovernanceContract.Approve(open.proposer(), open.id());
     }
 
-    /** Says where a proposal stands after a call that has made it or voted on it; throws if that call failed. */
-    static Reply replyAfterVote(RunningNode node, Hash id, Preview preview, CallResult<?> result) {
+    /**
+     * Says where a proposal stands after a call that has made it or voted on it; throws if that call failed.
+     *
+     * @param approvals those known when the call was sent, and its own
+     */
+    static Reply replyAfterVote(
+            RunningNode node, Hash id, Preview preview, CallResult<?> result, List<AccountId> approvals) {
         result.resultOrThrow();
         boolean executed = result.events().contains(new GovernanceContract.Executed(id));
         GovernanceStatus status = node.governance();
@@ -176,10 +214,34 @@ final class VoteCommand implements Remote {
             state +=
                     " It comes into force when a quorum of validators has\nannounced it; tallystick status shows that.";
         }
-        return Reply.ok(preview + "\n" + state)
+        return Reply.ok(preview + "\n" + consentAdvice(node, preview, approvals, status.governance()) + state)
                 .with("id", id)
                 .with("executed", executed)
                 .with("preview", preview);
+    }
+
+    /** The validators that released code would stop, and what their operators can type; each line ends with a break. */
+    private static String consentAdvice(
+            RunningNode node, Preview preview, List<AccountId> approvals, Governance governance) {
+        List<String> approving = approvals.stream()
+                .flatMap(account -> governance.find(account).stream())
+                .map(Governor::name)
+                .toList();
+        String silent = node.ledger().config().validators().validators().stream()
+                .map(Validator::name)
+                .filter(name -> !approving.contains(name))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        String commands = preview.releases().stream()
+                .flatMap(review -> review.release().code().stream())
+                .map(code -> "tallystick accept " + code + "\n")
+                .collect(Collectors.joining());
+        if (silent.isEmpty() || commands.isEmpty()) {
+            return "";
+        }
+        return "Validators whose approval was not seen: " + silent + ".\n"
+                + "A node without consent stops at the code's first block. To consent without\n"
+                + "a vote, before or after the decision, its operator types:\n" + commands;
     }
 
     /** The votes on an open proposal, and the command that a governor would run next. */

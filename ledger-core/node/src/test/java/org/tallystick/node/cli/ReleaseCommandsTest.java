@@ -92,6 +92,7 @@ class ReleaseCommandsTest extends Terminal {
             aDryRunSendsNothing(ledger);
             aVoterApprovesOnlyItsOwnBuild();
             whatIsUnchangedOrNotNewerIsNotUploaded(ledger);
+            defaultsDoNotReplaceTheSettingsInForce();
             anOperatorThatHasNotApprovedIsToldWhatToType();
         }
     }
@@ -138,8 +139,13 @@ class ReleaseCommandsTest extends Terminal {
 
     private void aVoterApprovesOnlyItsOwnBuild() throws Exception {
         String id = member("id", "a", "propose release one.jar --set Fee.percent=3 --key b.p12");
-        assertThat(ok("a", "vote --jar one.jar --set Fee.percent=3"))
-                .contains(hashOf("one.jar --only Counter"), "Add", "Your jar has the same code.", "vote " + id);
+        assertThat(ok("a", "vote --jar one.jar"))
+                .contains(
+                        hashOf("one.jar --only Counter"),
+                        "Add",
+                        "Settings[percent=3]",
+                        "Your jar has the same code.",
+                        "vote " + id);
         fails(
                 "vote " + id + " --jar one.jar --set Fee.percent=4",
                 Exit.CONTRACTS,
@@ -147,7 +153,9 @@ class ReleaseCommandsTest extends Terminal {
                 "proposed settings: Settings[percent=3]",
                 "your settings: Settings[percent=4]");
         fails("vote " + id + " --jar two.jar --only Counter", Exit.CONTRACTS, "Step differs", "fee: your jar has no");
-        assertThat(ok("a", "vote " + id + " --jar one.jar --set Fee.percent=3")).contains("carried out");
+        assertThat(ok("a", "vote " + id + " --jar one.jar"))
+                .contains("carried out", "Settings[percent=3]", "approval was not seen: node.")
+                .contains("tallystick accept " + hashOf("one.jar --only Counter"));
 
         until("a", "query fee Percent", "3");
         until("a", "status", "In force:   counter 1");
@@ -158,10 +166,29 @@ class ReleaseCommandsTest extends Terminal {
 
     private void whatIsUnchangedOrNotNewerIsNotUploaded(Ledger ledger) {
         long height = ledger.head().height();
-        assertThat(ok("a", "propose release one.jar --set Fee.percent=3"))
+        assertThat(ok("a", "propose release one.jar"))
                 .contains("Unchanged, and left out: counter 1", "Nothing was proposed.");
         fails("propose release two.jar --set Fee.percent=4", Exit.CONTRACTS, "nothing was uploaded", "fee: ");
         assertThat(ledger.head().height()).isEqualTo(height);
+    }
+
+    private void defaultsDoNotReplaceTheSettingsInForce() throws IOException {
+        String next = FEE.replace("\"fee\", 1", "\"fee\", 2")
+                .replace("public Fee(", "public Fee() { this(new Settings(1)); } public Fee(");
+        build("next.jar", next);
+        build("renamed.jar", next.replace("Fee", "Charge"));
+        build(
+                "wider.jar",
+                next.replace("Settings(int percent", "Settings(int percent, int cap")
+                        .replace("(1)", "(1, 9)"));
+
+        assertThat(ok("a", "propose release next.jar --dry-run")).contains("Settings[percent=3]");
+        assertThat(ok("a", "propose release renamed.jar --dry-run")).contains("Settings[percent=3]");
+        assertThat(ok("a", "propose release next.jar --dry-run --set Fee.percent=5"))
+                .contains("Settings[percent=5]");
+        fails("propose release wider.jar", Exit.CONTRACTS, "cap is missing", "{\"percent\":3}", "--set");
+        assertThat(ok("a", "propose release wider.jar --dry-run --set Fee.cap=7"))
+                .contains("Settings[percent=3, cap=7]");
     }
 
     private void anOperatorThatHasNotApprovedIsToldWhatToType() throws Exception {
@@ -169,12 +196,11 @@ class ReleaseCommandsTest extends Terminal {
         String proposed = ok("a", "propose release two.jar --set Fee.percent=3 --height 3 --key b.p12 --json");
         assertThat(proposed).contains("\"releases\":[{\"name\":\"counter\",\"version\":2,\"code\":\"" + hash);
         assertThat(proposed).contains("\"unchanged\":[{\"name\":\"fee\"");
-        ok(
-                "a",
-                "vote --key c.p12 "
-                        + JsonText.parse(proposed).members().get("id").text());
+        String id = JsonText.parse(proposed).members().get("id").text();
+        ok("a", "vote --key c.p12 " + id);
 
         until("a", "status", "tallystick accept " + hash);
+        fails("vote " + id, Exit.REJECTED, "tallystick accept " + hash);
         Typed status = type("a", "status");
         assertThat(status.out())
                 .contains("Coming:     counter 2 from block 3", "announced by no validator; it needs 1");
