@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.GenesisCodec;
@@ -52,13 +53,15 @@ public final class SimFlood {
         }
     }
 
-    /** With accounts of its own, each with {@value #LANES} lanes. */
+    /** With accounts of its own that take turns, each with {@value #LANES} lanes. */
     public SimFlood(SimCluster cluster, int firstAccount, int accounts) {
         this.cluster = cluster;
         this.chainId = GenesisCodec.chainId(cluster.genesis());
-        for (int account = 0; account < accounts; account++) {
-            Signer signer = cluster.crypto().account(firstAccount + account);
-            for (int lane = 0; lane < LANES; lane++) {
+        List<Signer> signers = IntStream.range(firstAccount, firstAccount + accounts)
+                .mapToObj(cluster.crypto()::account)
+                .toList();
+        for (int lane = 0; lane < LANES; lane++) {
+            for (Signer signer : signers) {
                 free.add(new Slot(signer, lane));
             }
         }
