@@ -14,16 +14,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Metrics;
+import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
-import org.tallystick.contract.attachments.AttachmentRecords.Register;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.claims.SchoolCosts.Bill;
+import org.tallystick.examples.claims.SchoolCosts.Claim;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
@@ -104,14 +107,16 @@ class TrueReceiptsIT extends Holders {
                             .mapToObj(node -> new TransactionSignature(
                                     nodeKey(node).publicKey(), nodeKey(node).sign(message)))
                             .toList();
-                    return new Register(new Deposit(terms, root, custody), "Bill", of.name());
+                    Attachment<Bill> fake = bill(0);
+                    fake.deposited(new Deposit(terms, root, custody));
+                    return new Claim(fake, Amount.ZERO);
                 })
-                .forEach(register -> call(PARENT, register));
+                .forEach(claim -> call(PARENT, claim));
     }
 
     @Test
     void attachmentsThatDoNotExistAreNoDutyWithoutConsentAndWithItDelayOnlyTheirOrganisation() throws IOException {
-        DataClass fakes = new DataClass("neighbour", "fakes");
+        DataClass fakes = new DataClass("neighbour", BENEFITS.name());
         open(TOWN, node -> node.holdFor("neighbour"));
         cluster.decide(new SetClass(fakes, 1, 0, holderKeys()));
         until(() -> node(TOWN).query(new RulesOf(fakes)).join().present().size() == 2);

@@ -76,7 +76,10 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "Laat {grant.role} {dataClass.name} lezen voor {grant.purpose} tot {grant.until}.")
     public record AllowReading(DataClass dataClass, ReadGrant grant) implements Call<Void> {}
 
-    /** Made by the ledger for each attachment in a call, with the record and class that the field asks for. */
+    /**
+     * Made by the ledger for each attachment in a call, with the record and class that the field asks for. It is undone if that
+     * call reverts. Sent by anybody else, also in a batch or a proposal, it reverts with the code {@code only-for-the-ledger}.
+     */
     public record Register(
             Deposit deposit,
             @MaxBytes(64) String kind,

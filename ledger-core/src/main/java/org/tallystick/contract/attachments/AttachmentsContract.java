@@ -273,6 +273,11 @@ public final class AttachmentsContract extends AttachmentRecords {
     }
 
     private void register(Register call, CallContext context) throws ContractRevert {
+        if (!((SystemContext) context).isMadeForAttachment()) {
+            // Otherwise any account could have holders keep its files for years, and no contract would have a say.
+            throw new ContractRevert(
+                    "only-for-the-ledger", "only the ledger registers an attachment; name it in a contract's call");
+        }
         DepositTerms terms = call.deposit().terms();
         Hash commitment = call.deposit().commitment();
         Instant now = context.timestamp();

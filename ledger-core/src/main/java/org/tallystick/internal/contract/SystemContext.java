@@ -35,6 +35,9 @@ public interface SystemContext extends CallContext {
     /** Whether the transaction makes this call itself, and not through another contract. */
     boolean isOutermost();
 
+    /** Whether the ledger makes this call, for an attachment that a contract's call declares. No sender chooses its bytes then. */
+    boolean isMadeForAttachment();
+
     /**
      * Makes a call and returns its answer; for the contract {@code batch}. Adds its events, however many there are already.
      *

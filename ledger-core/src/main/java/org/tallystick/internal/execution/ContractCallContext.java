@@ -68,6 +68,7 @@ final class ContractCallContext implements SystemContext {
     private final List<ContractEvent> events;
     private HashedKey last; // what a contract writes it has mostly just read
     private List<AccountId> approvers = List.of();
+    private boolean isMadeForAttachment;
     private Throwable trouble; // which other nodes need not meet
 
     ContractCallContext(
@@ -203,8 +204,14 @@ final class ContractCallContext implements SystemContext {
                 deposit,
                 personal.getSimpleName(),
                 personal.getAnnotation(Personal.class).value());
-        new ContractCallContext(this, AttachmentsContract.ID, state, sender, events)
-                .run(BuiltInContracts.ATTACHMENTS.codec().encode(call));
+        ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
+        register.isMadeForAttachment = true;
+        register.run(BuiltInContracts.ATTACHMENTS.codec().encode(call));
+    }
+
+    @Override
+    public boolean isMadeForAttachment() {
+        return isMadeForAttachment;
     }
 
     private Bytes run(Bytes call) throws ContractRevert {

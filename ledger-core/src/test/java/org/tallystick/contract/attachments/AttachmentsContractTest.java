@@ -251,7 +251,7 @@ class AttachmentsContractTest extends RegisterBench {
 
     @Test
     void termsExpireByOrganisationAndOnlyItsHoldersAreAsked() throws ContractRevert {
-        DataClass files = new DataClass("archive", "files");
+        DataClass files = new DataClass("archive", NOTES.name());
         setClass(files, 0);
         checkIn("archive", "archive");
         checkIn("neighbour", "*");

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.example.desks.BillDesk;
+import org.example.desks.NoteDesk;
 import org.junit.jupiter.api.BeforeEach;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.ContractRevert;
@@ -16,7 +18,6 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
-import org.tallystick.contract.attachments.AttachmentRecords.Register;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
@@ -40,7 +41,7 @@ abstract class RegisterBench extends GovernedBench {
     static final String KIND = "Bill";
 
     private static final RecordContract[] CONTRACTS = {
-        new AttachmentsContract(), new AccessContract(), new MembersContract()
+        new AttachmentsContract(), new AccessContract(), new MembersContract(), new BillDesk(), new NoteDesk()
     };
 
     /** A controller of the town. */
@@ -111,7 +112,7 @@ abstract class RegisterBench extends GovernedBench {
         DepositTerms terms = deposit.terms();
         bench.call(
                 terms.depositor(),
-                new Register(deposit, terms.kind(), terms.dataClass().name()));
+                Desks.naming(deposit, terms.kind(), terms.dataClass().name()));
         return deposit.commitment();
     }
 

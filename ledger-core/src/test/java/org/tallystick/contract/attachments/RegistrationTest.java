@@ -1,11 +1,13 @@
 package org.tallystick.contract.attachments;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
@@ -34,6 +36,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.UnknownAttachment;
 import org.tallystick.contract.attachments.AttachmentRecords.UnknownClass;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongDeposit;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -63,17 +66,44 @@ class RegistrationTest extends RegisterBench {
     }
 
     @Test
+    void onlyACallThatAContractAcceptsRegistersADeposit() throws ContractRevert {
+        Instant end = bench.now().plus(AttachmentsContract.DEPOSIT_TIME);
+        AccountId governors = GovernanceContract.ACCOUNT;
+        Deposit own = heldDeposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end));
+        Deposit ofGovernors = heldDeposit(new DepositTerms(KIND, NOTES, parent, governors, Optional.empty(), end));
+        Deposit other = heldDeposit(new DepositTerms(KIND, NOTES, officer, parent, Optional.empty(), end));
+        Register direct = new Register(own, KIND, NOTES.name());
+
+        assertCode("only-for-the-ledger", () -> bench.call(parent, direct));
+        assertCode("only-for-the-ledger", () -> bench.callAll(parent, Desks.naming(other, KIND, NOTES.name()), direct));
+        assertCode("only-for-the-ledger", () -> decide(new Register(ofGovernors, KIND, NOTES.name())));
+        assertCode("refused", () -> bench.call(parent, Desks.refused(own)));
+        assertThat(bench.query(new AttachmentRecords.EntriesFrom(0))).isEmpty();
+
+        bench.callAll(parent, Desks.naming(own, KIND, NOTES.name()), Desks.naming(other, KIND, NOTES.name()));
+        decide(Desks.naming(ofGovernors, KIND, NOTES.name()));
+        assertThat(bench.query(new AttachmentRecords.EntriesFrom(0))).hasSize(3);
+    }
+
+    private static void assertCode(String code, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        ContractRevert.class,
+                        revert -> assertThat(revert.code()).isEqualTo(code));
+    }
+
+    @Test
     void aDepositCountsOnlyForItsDepositorRecordAndClassAndInTime() {
         Instant end = bench.now().plus(AttachmentsContract.DEPOSIT_TIME);
         Deposit deposit = heldDeposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end));
 
-        assertReverts(new WrongDeposit(), officer, new Register(deposit, KIND, NOTES.name()));
-        assertReverts(new WrongDeposit(), parent, new Register(deposit, "Letter", NOTES.name()));
-        assertReverts(new WrongDeposit(), parent, new Register(deposit, KIND, BILLS.name()));
+        assertReverts(new WrongDeposit(), officer, Desks.naming(deposit, KIND, NOTES.name()));
+        assertReverts(new WrongDeposit(), parent, Desks.naming(deposit, "Letter", NOTES.name()));
+        assertReverts(new WrongDeposit(), parent, Desks.naming(deposit, KIND, BILLS.name()));
         bench.advance(AttachmentsContract.DEPOSIT_TIME);
         assertReverts(new WrongDeposit(), () -> register(deposit));
 
-        DataClass unknown = new DataClass("town", "letters");
+        DataClass unknown = new DataClass("neighbour", NOTES.name());
         assertReverts(new UnknownClass(unknown), () -> register(unknown));
     }
 

@@ -36,7 +36,7 @@ public final class SimContracts {
     private static final int PART_BYTES = 2_048;
 
     private static final List<RecordContract> FIRST = Stream.concat(
-                    BuiltInContracts.with(new GovernanceContract()).stream(), Stream.of(counter(1)))
+                    BuiltInContracts.with(new GovernanceContract()).stream(), Stream.of(counter(1), new SimFiles()))
             .toList();
     private static final ContractSet CALLED = ContractSet.of(FIRST, new MockVerifier());
 

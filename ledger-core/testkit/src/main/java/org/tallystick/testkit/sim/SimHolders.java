@@ -18,7 +18,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.attachments.AttachmentRecords.Register;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -67,6 +66,7 @@ public final class SimHolders {
                 .governance(SimGovernors.governance(shape.validators(), SimCrypto.MOCK))
                 .contract(AccessContract.ID, AccessContract.VERSION)
                 .contract(AttachmentsContract.ID, 1)
+                .contract(SimFiles.ID, 1)
                 .build();
         LedgerNodes nodes = new LedgerNodes(engine);
         cluster = new SimCluster(
@@ -173,17 +173,10 @@ public final class SimHolders {
         return ledger.account(clerk).call(call).thenApply(CallResult::resultOrThrow);
     }
 
-    /** Deposits a document through a node, and registers it. Completes with its commitment. */
+    /** Deposits a document through a node, and names it in a call. Completes with its commitment. */
     public CompletableFuture<Hash> deposit(int machine, SimDocument document) {
         Attachment<SimDocument> attachment = Attachment.of(document).keptFor(dataClass.organisation());
-        String kind = SimDocument.class.getSimpleName();
-        return ask(
-                machine,
-                ledger -> ledger.attachments()
-                        .deposit(clerkId(), attachment)
-                        .thenCompose(
-                                deposited -> send(ledger, new Register(attachment.deposit(), kind, dataClass.name())))
-                        .thenApply(registered -> attachment.commitment()));
+        return call(machine, new SimFiles.Keep(attachment));
     }
 
     /** Reads a document at a node as the clerk, with the clerk's key. */

@@ -19,14 +19,14 @@ import org.tallystick.model.Hash;
  * fit. Within a tier a group gets no more than is still free, and each narrower level half of that again. So no payer can take
  * the last of it from the others.
  *
- * <p>Every admitted account can have its deposit registered, without a call of any application's contract. Then it stays for
- * years. So a client also has an allowance for all that it stores, which comes back evenly within a day.
+ * <p>A deposit stays for years once a contract has accepted a call that names it, and a contract may accept any number.
+ * So a client also has an allowance for all that it stores, which comes back evenly within a day.
  */
 public final class DepositShares {
     private static final long MEMORY_OF_TIER = 24L << 20;
     private static final long DISK_OF_TIER = 256L << 20;
 
-    /** A smaller deposit counts as this much, which bounds their number: in memory 384 for a tier, and on disk 1,024. */
+    /** A smaller deposit counts as this much, which bounds their number: in memory 384 for a tier, and on disk 1,024; 4,096 a day for a client. */
     private static final long MIN_MEMORY = 64L << 10;
 
     private static final long MIN_DISK = 256L << 10;
@@ -103,7 +103,7 @@ public final class DepositShares {
 
     private long refilledAfter(Held deposit, long now) {
         long before = Math.max(now, refilledAt.getOrDefault(deposit.payer.client(), now));
-        return before + deposit.bytes * DAY_MILLIS / BYTES_A_DAY;
+        return before + Math.max(deposit.bytes, MIN_DISK) * DAY_MILLIS / BYTES_A_DAY;
     }
 
     private static boolean fits(Held wanted, Set<Held> taken, long capacity, long minBytes) {

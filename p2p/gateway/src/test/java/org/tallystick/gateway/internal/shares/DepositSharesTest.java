@@ -73,6 +73,16 @@ class DepositSharesTest {
     }
 
     @Test
+    void smallDepositsThatAreNamedAtOnceAreBoundedInNumberForADay() {
+        int stored = 0;
+        for (int round = 0; round < 13; round++) {
+            stored += fill(member("town", 0), 1);
+            unnamed.clear();
+        }
+        assertThat(stored).isEqualTo(4_096);
+    }
+
+    @Test
     void memoryIsHeldUntilTheHoldersHaveAnswered() {
         DepositShares.Held first = shares.take(member("town", 0), LARGEST);
         assertThatThrownBy(() -> shares.take(member("town", 0), LARGEST)).hasMessageContaining("under way");
