@@ -114,7 +114,12 @@ public interface LedgerGovernance {
      *
      * @throws IllegalStateException when the ledger has no governors
      */
-    CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader);
+    default CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader) {
+        return review(List.of(code), reader).thenApply(reviews -> reviews.get(0));
+    }
+
+    /** The same for contracts that are released together, in their order. It also finds queries whose class names clash among them. */
+    CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale reader);
 
     /** The code with a hash, if it is in the genesis, completely uploaded, coming or in force. Runs none of it. */
     CompletableFuture<Optional<ContractCode>> code(Hash hash);

@@ -202,28 +202,30 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public CompletableFuture<Release> upload(AccountClient governor, ContractCode code) {
-        return requireReleasable(code)
+        return requireReleasable(List.of(code))
                 .thenCompose(checked -> new CodeUploader(this, governor, code).upload())
                 .thenApply(uploaded -> Release.of(code));
     }
 
     @Override
-    public CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader) {
+    public CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale reader) {
         if (!genesis().lists(RegistryContract.ID)) {
             throw new IllegalStateException("a ledger without governors keeps the contracts of its genesis");
         }
-        return owner.read(now -> now.queries().review(code, reader));
+        List<ContractCode> together = List.copyOf(code);
+        return owner.read(now -> now.queries().review(together, reader));
     }
 
-    private CompletableFuture<Void> requireReleasable(ContractCode code) {
-        return review(code, Locale.ENGLISH)
-                .thenApply(Preview.CodeReview::problems)
-                .thenAccept(problems -> {
-                    if (!problems.isEmpty()) {
-                        throw new IllegalArgumentException(
-                                code + " cannot be released:\n- " + String.join("\n- ", problems));
-                    }
-                });
+    private CompletableFuture<Void> requireReleasable(List<ContractCode> code) {
+        return review(code, Locale.ENGLISH).thenAccept(reviews -> {
+            for (int i = 0; i < code.size(); i++) {
+                List<String> problems = reviews.get(i).problems();
+                if (!problems.isEmpty()) {
+                    throw new IllegalArgumentException(
+                            code.get(i) + " cannot be released:\n- " + String.join("\n- ", problems));
+                }
+            }
+        });
     }
 
     @Override
@@ -237,9 +239,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         Call<?>[] calls =
                 Stream.<Call<?>>concat(Stream.of(further), releases.stream()).toArray(Call<?>[]::new);
         proposal(calls); // so that calls which do not fit are refused before anything is uploaded
-        CompletableFuture<Void> uploaded = CompletableFuture.allOf(
-                code.stream().map(this::requireReleasable).toArray(CompletableFuture<?>[]::new));
-        uploaded = uploaded.thenCompose(checked -> requireNoneComing(releases, List.of(further)));
+        CompletableFuture<Void> uploaded =
+                requireReleasable(code).thenCompose(checked -> requireNoneComing(releases, List.of(further)));
         for (ContractCode next : code) {
             uploaded = uploaded.thenCompose(before -> new CodeUploader(this, governor, next).upload());
         }

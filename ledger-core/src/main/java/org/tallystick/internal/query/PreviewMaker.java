@@ -84,15 +84,11 @@ final class PreviewMaker {
     }
 
     private List<Preview.CodeReview> releases(Proposal proposal) {
-        Map<Release, Preview.CodeReview> known = new HashMap<>(); // a proposal can repeat a release
-        return proposal.calls().stream()
+        List<Release> withCode = proposal.calls().stream()
                 .flatMap(call -> RegistryState.release(call).stream())
                 .filter(release -> release.code().isPresent())
-                .map(release -> {
-                    Preview.CodeReview found = known.computeIfAbsent(release.from(0), any -> review.of(any, reader));
-                    return new Preview.CodeReview(release, found.difference(), found.problems());
-                })
                 .toList();
+        return review.ofReleases(withCode, reader);
     }
 
     private Optional<ContractSchema> schema(String contract) {

@@ -1,6 +1,7 @@
 package org.tallystick.internal.query;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -132,10 +133,10 @@ public final class QueryService {
     }
 
     /** What a release of code would meet after the last final block. */
-    public CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader) {
+    public CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale reader) {
         return read(ofContracts, () -> {
             try (ChainView view = chain.view()) {
-                return new ReleaseReview(contracts, view.head().versions(), view::state).of(code, reader);
+                return new ReleaseReview(contracts, view.head().versions(), view::state).ofCode(code, reader);
             }
         });
     }

@@ -1,11 +1,14 @@
 package org.tallystick.internal.query;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.Preview;
 import org.tallystick.codec.MalformedException;
@@ -14,7 +17,6 @@ import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
-import org.tallystick.internal.code.QueryNames;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.execution.CarriedContracts;
 import org.tallystick.internal.schema.SchemaDifference;
@@ -23,7 +25,6 @@ import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
-import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 
@@ -43,75 +44,66 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
                     SchemaHistory.texts(state, code.id()), code.id(), code.version(), code.schema()));
         }
         problems.addAll(LoadedCode.problems(code));
-        if (problems.isEmpty()) {
-            problems.addAll(brokenCallers(code));
-        }
         return problems;
     }
 
-    /** A contract finds another by the class name of a query, so exactly one must go on answering to that name. */
-    private List<String> brokenCallers(ContractCode next) {
-        Stream<Hash> inForce = versions.inForce().stream().flatMap(version -> version.code().stream());
-        Stream<Hash> coming = versions.coming().stream()
-                .filter(release -> !release.name().equals(next.id().name()))
-                .flatMap(release -> release.code().stream());
-        List<ContractCode> before = Stream.concat(inForce, coming)
+    /** For code that is released together, and need not be on the ledger; in the same order. */
+    List<Preview.CodeReview> ofCode(List<ContractCode> together, Locale reader) {
+        List<List<String>> ownProblems = together.stream().map(this::problems).toList();
+        Map<Integer, QueryClashes.Party> sound = new TreeMap<>(); // only checked code is read further
+        for (int i = 0; i < together.size(); i++) {
+            if (ownProblems.get(i).isEmpty()) {
+                sound.put(i, QueryClashes.Party.of(together.get(i)));
+            }
+        }
+        List<QueryClashes.Party> coming = parties(versions.coming().stream().map(Release::code));
+        coming.addAll(sound.values());
+        QueryClashes clashes =
+                new QueryClashes(parties(versions.inForce().stream().map(Versions.InForce::code)), coming);
+
+        List<Preview.CodeReview> reviews = new ArrayList<>();
+        for (int i = 0; i < together.size(); i++) {
+            ContractCode code = together.get(i);
+            List<String> problems = sound.containsKey(i) ? clashes.causedBy(sound.get(i)) : ownProblems.get(i);
+            reviews.add(new Preview.CodeReview(Release.of(code), difference(code, reader), problems));
+        }
+        return reviews;
+    }
+
+    private List<QueryClashes.Party> parties(Stream<Optional<Hash>> hashes) {
+        return hashes.flatMap(Optional::stream)
                 .flatMap(hash -> contracts.code(hash, state).stream())
-                .toList();
-        List<ContractCode> after = new ArrayList<>(before);
-        after.removeIf(code -> code.id().equals(next.id()));
-        after.add(next);
-        Map<String, List<ContractId>> answering = answering(after);
-        List<String> problems = new ArrayList<>();
-        answering(before).forEach((query, owners) -> {
-            List<ContractId> now = answering.getOrDefault(query, List.of());
-            for (ContractCode caller : after) {
-                boolean asks = caller.classes().containsKey(query)
-                        && !owners.contains(caller.id())
-                        && !now.contains(caller.id());
-                if (asks && owners.size() == 1 && !now.equals(owners)) {
-                    problems.add(caller.id() + " asks " + owners.get(0) + " with the class " + query
-                            + (now.isEmpty()
-                                    ? "; keep that name for the query"
-                                    : "; give your query another class name"));
-                }
-            }
-        });
-        return problems.stream().distinct().toList();
+                .map(QueryClashes.Party::of)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** The contracts that answer each query, by the name of its class. */
-    private static Map<String, List<ContractId>> answering(List<ContractCode> all) {
-        Map<String, List<ContractId>> byQuery = new TreeMap<>();
-        for (ContractCode code : all) {
-            if (code.schema().size() > 0) {
-                QueryNames.of(code, SchemaHistory.parse(code.schema()))
-                        .forEach(query -> byQuery.computeIfAbsent(query, unused -> new ArrayList<>())
-                                .add(code.id()));
+    /** For the releases of a proposal that name code; in the same order. Code that is repeated is checked once. */
+    List<Preview.CodeReview> ofReleases(List<Release> releases, Locale reader) {
+        Map<Hash, Optional<ContractCode>> uploaded = new HashMap<>();
+        Map<Hash, ContractCode> together = new LinkedHashMap<>();
+        for (Release release : releases) {
+            Hash hash = release.code().orElseThrow();
+            uploaded.computeIfAbsent(hash, any -> RegistryState.code(state.of(RegistryContract.ID), any))
+                    .filter(release::isOf)
+                    .ifPresent(code -> together.put(hash, code));
+        }
+        List<Hash> order = List.copyOf(together.keySet());
+        List<Preview.CodeReview> found = order.isEmpty() ? List.of() : ofCode(List.copyOf(together.values()), reader);
+
+        List<Preview.CodeReview> reviews = new ArrayList<>();
+        for (Release release : releases) {
+            Hash hash = release.code().orElseThrow();
+            Optional<ContractCode> code = uploaded.get(hash);
+            if (code.filter(release::isOf).isPresent()) {
+                Preview.CodeReview review = found.get(order.indexOf(hash));
+                reviews.add(new Preview.CodeReview(release, review.difference(), review.problems()));
+            } else {
+                String problem = code.map(other -> "the code is that of " + other)
+                        .orElse("the code is not on the ledger, so it was not checked");
+                reviews.add(new Preview.CodeReview(release, List.of(), List.of(problem)));
             }
         }
-        byQuery.replaceAll((query, owners) -> owners.stream().distinct().toList());
-        return byQuery;
-    }
-
-    /** For a release that names code. */
-    Preview.CodeReview of(Release release, Locale reader) {
-        ContractCode code = RegistryState.code(
-                        state.of(RegistryContract.ID), release.code().orElseThrow())
-                .orElse(null);
-        if (code == null) {
-            return new Preview.CodeReview(
-                    release, List.of(), List.of("the code is not on the ledger, so it was not checked"));
-        }
-        if (!release.isOf(code)) {
-            return new Preview.CodeReview(release, List.of(), List.of("the code is that of " + code));
-        }
-        return new Preview.CodeReview(release, difference(code, reader), problems(code));
-    }
-
-    /** For code that need not be on the ledger. */
-    Preview.CodeReview of(ContractCode code, Locale reader) {
-        return new Preview.CodeReview(Release.of(code), difference(code, reader), problems(code));
+        return reviews;
     }
 
     private List<String> difference(ContractCode code, Locale reader) {

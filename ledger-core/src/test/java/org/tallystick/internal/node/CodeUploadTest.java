@@ -284,6 +284,28 @@ class CodeUploadTest {
     }
 
     @Test
+    void contractsThatAreReleasedTogetherAreReviewedTogether() {
+        Ledger ledger = fees.open();
+        LedgerGovernance governance = ledger.governance();
+        ContractCode asking = LedgerGovernance.codeOf(new Neighbours.Asking());
+        ContractCode namesake = LedgerGovernance.codeOf(new Neighbours.Namesake());
+
+        assertThat(governance.review(List.of(asking, second), Locale.ENGLISH).join())
+                .flatMap(Preview.CodeReview::problems)
+                .isEmpty();
+        assertThatThrownBy(governance.release(ledger.account(OWN), List.of(namesake, asking))::join)
+                .hasMessageContaining("asking asks fee with the class");
+        assertThat(governance.code(namesake.hash()).join()).isEmpty();
+
+        var proposal = governance.proposal(uploadUnchecked(asking), fees.upload(SECOND, namesake));
+        assertThat(governance.preview(proposal, Locale.ENGLISH).join().releases())
+                .flatMap(Preview.CodeReview::problems)
+                .satisfiesExactly(
+                        ofAsking -> assertThat(ofAsking).contains("asks fee and namesake", "only one of them"),
+                        ofNamesake -> assertThat(ofNamesake).contains("give your query another class name"));
+    }
+
+    @Test
     void aMalformedSignatureThatTheJvmIgnoresBreaksNoReview() {
         LedgerGovernance governance = fees.open().governance();
         SortedMap<String, Bytes> classes = new TreeMap<>(second.classes());

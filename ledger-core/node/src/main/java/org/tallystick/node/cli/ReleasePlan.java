@@ -31,10 +31,9 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
         List<ContractCode> changed = new ArrayList<>();
         List<ContractCode> unchanged = new ArrayList<>();
         packaged.forEach(code -> (isReleased(code.hash(), node.versions()) ? unchanged : changed).add(code));
-        List<Preview.CodeReview> reviews = changed.stream()
-                .map(code ->
-                        node.ledger().governance().review(code, Locale.ENGLISH).join())
-                .toList();
+        List<Preview.CodeReview> reviews = changed.isEmpty()
+                ? List.of()
+                : node.ledger().governance().review(changed, Locale.ENGLISH).join();
         requireNoProblems(reviews, "nothing was uploaded");
         return new ReleasePlan(changed, reviews, unchanged);
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.registry.RegistryContract.UploadPart;
 import org.tallystick.gateway.internal.reply.Documents.JarForm;
@@ -70,10 +71,13 @@ public final class PackageRoute {
         }
         List<String> problems = new ArrayList<>();
         List<PackagedCode> packaged = new ArrayList<>();
-        for (ContractCode code : codeIn(form, compared.map(ContractCode::mainClass), problems)) {
+        List<ContractCode> inJar = codeIn(form, compared.map(ContractCode::mainClass), problems);
+        List<Preview.CodeReview> reviews =
+                ledger.governance().review(inJar, language).join();
+        for (int i = 0; i < inJar.size(); i++) {
+            ContractCode code = inJar.get(i);
             packaged.add(new PackagedCode(
-                    ReleaseRoutes.document(
-                            ledger.governance().review(code, language).join(), Optional.of(code)),
+                    ReleaseRoutes.document(reviews.get(i), Optional.of(code)),
                     compared.map(ofLedger -> ofLedger.differencesFrom(code)),
                     compared.isPresent() ? Optional.empty() : Optional.of(code.encode())));
         }
