@@ -86,8 +86,10 @@ public interface Ledger extends AutoCloseable {
      */
     default LedgerAttachments attachments() {
         return service(LedgerAttachments.class)
-                .orElseThrow(() -> new LedgerException(
-                        "this node is closed, or has no store for attachments; see LedgerBuilder.attachments"));
+                .orElseThrow(
+                        () -> new LedgerException(
+                                "this node is closed, or has no store for attachments; see LedgerBuilder.attachments."
+                                        + " To deposit, it must also be a holder; else send the call through a holder's node or its HTTP gateway"));
     }
 
     /** The first of this node's services that has a type. */

@@ -91,11 +91,22 @@ final class Depositor {
     private void requireHolders(ClassRules rules, DataClass dataClass) {
         String name = dataClass.name() + " of " + dataClass.organisation();
         if (!isHolder(rules)) {
-            throw new NotAHolderException(
-                    "this node is no holder of " + name + "; send the call through one" + adviceOnConsent(rules));
+            throw new NotAHolderException("this node is no holder of " + name + ", and only a holder takes a deposit. "
+                    + adviceOnHolders(rules)
+                    + "have a controller of " + dataClass.organisation() + " name this node in SetClass. For another"
+                    + " organisation's class, use Attachment.keptFor" + adviceOnConsent(rules));
         } else if (!rules.invited().isEmpty() && !hasEnoughHolders(rules, dataClass)) {
             throw new LedgerBusyException("too few nodes hold " + name + adviceOnConsent(rules));
         }
+    }
+
+    private static String adviceOnHolders(ClassRules rules) {
+        List<String> holders =
+                rules.present().stream().map(Custodian::organisation).distinct().toList();
+        return holders.isEmpty()
+                ? "It has none yet; "
+                : "Send the call through a holder's node or its HTTP gateway (there are holders at " + holders
+                        + "), or ";
     }
 
     private static String adviceOnConsent(ClassRules rules) {

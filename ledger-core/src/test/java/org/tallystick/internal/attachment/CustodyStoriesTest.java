@@ -34,7 +34,10 @@ class CustodyStoriesTest extends HolderStories {
     @Test
     void aDepositFailsAtANodeThatIsNoHolderOrCannotStoreIt() {
         assertThatThrownBy(() -> sim.await(depositAt(AUDITOR)))
-                .hasMessageContaining("this node is no holder of files of v0");
+                .hasMessageContainingAll(
+                        "this node is no holder of files of v0",
+                        "HTTP gateway (there are holders at [v0, v1, v2])",
+                        "controller of v0 name this node in SetClass");
 
         sim.on(NEIGHBOUR).volume().setFailing(true);
         assertThatThrownBy(() -> sim.await(depositAt(NEIGHBOUR))).hasMessageContaining("cannot be read or stored");
