@@ -68,32 +68,42 @@ public final class TransactionValidator {
                     Reason.TOO_LARGE,
                     "the transaction has " + transaction.bytes().size() + " bytes, at most " + most);
         }
-        Brake brake = new Brake(BrakeLimits.toDecode(body.call().size())); // one for all calls of a batch
-        Optional<Rejection> rejection = checkCall(body.contract(), body.call(), brake);
-        List<BatchContract.Part> parts = rejection.isEmpty() ? BatchContract.partsOf(body) : List.of();
+        Optional<Rejection> rejection = checkCall(body.contract(), body.call(), Optional.empty());
+        return rejection.isEmpty() && body.contract().equals(BatchContract.ID) ? checkParts(body) : rejection;
+    }
+
+    /** Checks the calls in a batch, all under one brake. */
+    private Optional<Rejection> checkParts(Transaction batch) {
+        Optional<Brake> brake = Optional.of(brakeFor(batch.call()));
+        List<BatchContract.Part> parts = BatchContract.partsOf(batch);
         for (int i = 0; i < parts.size(); i++) {
-            rejection = checkCall(
-                    new ContractId(parts.get(i).contract()), parts.get(i).call(), brake);
+            BatchContract.Part part = parts.get(i);
+            Optional<Rejection> rejection = checkCall(new ContractId(part.contract()), part.call(), brake);
             if (rejection.isPresent()) {
                 return reject(
                         rejection.get().reason(),
                         "call " + (i + 1) + ": " + rejection.get().message());
             }
         }
-        return rejection;
+        return Optional.empty();
     }
 
-    private Optional<Rejection> checkCall(ContractId id, Bytes call, Brake brake) {
-        Optional<Contract<?>> contract = contracts.get().find(id);
-        if (contract.isEmpty()) {
+    /** @param common the brake of the batch; a call on its own gets one only if it needs one, which a transfer does not */
+    private Optional<Rejection> checkCall(ContractId id, Bytes call, Optional<Brake> common) {
+        Contract<?> contract = contracts.get().byId().get(id);
+        if (contract == null) {
             return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + id);
         }
         try {
-            decode(contract.get(), call, brake);
+            if (BuiltInContracts.runsOnlyOwnCode(contract)) {
+                contract.decode(call);
+            } else {
+                common.orElseGet(() -> brakeFor(call)).run(() -> contract.decode(call));
+            }
         } catch (ContractRevert e) {
             return reject(
                     Reason.BAD_CALL,
-                    "version " + contract.get().version() + " of contract " + id + " cannot read the call: "
+                    "version " + contract.version() + " of contract " + id + " cannot read the call: "
                             + e.getMessage());
         } catch (Throwable e) { // an Error too, as anybody may send such a call
             return reject(Reason.BAD_CALL, "contract " + id + " failed to read the call: " + ContractSet.describe(e));
@@ -101,12 +111,8 @@ public final class TransactionValidator {
         return Optional.empty();
     }
 
-    private static void decode(Contract<?> contract, Bytes call, Brake brake) throws ContractRevert {
-        if (BuiltInContracts.runsOnlyOwnCode(contract)) {
-            contract.decode(call);
-        } else {
-            brake.run(() -> contract.decode(call));
-        }
+    private static Brake brakeFor(Bytes call) {
+        return new Brake(BrakeLimits.toDecode(call.size()));
     }
 
     /** Whether it is for this chain and small enough to stand in a block under some settings. */
