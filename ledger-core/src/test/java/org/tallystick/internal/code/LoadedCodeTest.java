@@ -195,7 +195,7 @@ class LoadedCodeTest {
     void aFewRecordsWithMillionsOfPartsAreRefused() {
         StringBuilder source = new StringBuilder("""
                 final class Wide extends RecordContract { Wide() { super("shop", 1); value("all", Part0.class); } }
-                record Part6() {}
+                record Part6(boolean set) {}
                 """);
         for (int i = 0; i < 6; i++) {
             String type = "Part" + (i + 1);
