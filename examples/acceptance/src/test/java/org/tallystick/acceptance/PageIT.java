@@ -424,7 +424,8 @@ class PageIT extends InBrowser {
         page.setViewportSize(360, 800);
         inspect(page, "lost-history-phone");
         press(page, "Close this notice");
-        assertThat(page.locator("header .note").count()).isZero();
+        // The notice of the lost connection goes by itself, once the stream is open again.
+        page.waitForCondition(() -> page.locator("header .note").count() == 0);
     }
 
     @Test
