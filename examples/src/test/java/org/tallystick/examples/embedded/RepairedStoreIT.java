@@ -118,6 +118,7 @@ class RepairedStoreIT {
                     node.chain().block(height).get(10, TimeUnit.SECONDS).orElseThrow();
             assertThat(again.block()).isEqualTo(block.block());
             assertThat(again.receipts()).isEqualTo(block.receipts());
+            issue(node.account(PrivateKey.generate(new SecureRandom())), "REPAIRED"); // the store still takes writes
             cluster.stop(3);
             StoreReport after = TokenLedger.verifyStore(cluster, 3);
             assertThat(after.clean()).as(after.toString()).isTrue();

@@ -1,5 +1,6 @@
 package org.tallystick.storage.rocksdb;
 
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -18,6 +19,13 @@ final class Tuning {
     private static final long MIB = 1L << 20;
     private static final double BLOOM_BITS_PER_KEY = 10;
     private static final int FILES_TO_MERGE = 16;
+
+    /**
+     * By default the release of a snapshot makes RocksDB rewrite the bottommost files. So a read rewrites old blocks, and one
+     * damaged block among them stops all writes, also those of its repair. This delay, the longest possible, leaves the files to
+     * ordinary compactions. A shorter one does not hold for files that were written at opening, whose age is unknown.
+     */
+    private static final long NEVER_SECONDS = 0xFFFF_FFFFL;
 
     private final RocksDbOptions options;
     private final Natives natives;
@@ -88,7 +96,9 @@ final class Tuning {
 
     /** For column families that this module knows nothing about. */
     ColumnFamilyOptions plain() {
-        return natives.own(new ColumnFamilyOptions())
+        Properties withoutSetter = new Properties();
+        withoutSetter.setProperty("bottommost_file_compaction_delay", Long.toString(NEVER_SECONDS));
+        return natives.own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter))
                 .setWriteBufferSize(options.writeBufferBytes() / 2)
                 .setMaxWriteBufferNumber(2)
                 .setArenaBlockSize(256 << 10)
