@@ -99,9 +99,11 @@ export const EN = {
   'problem.EXPIRED': 'The time is over. Check the clock of this device.',
   'problem.CHANGED': 'The effect of this proposal has changed. Read it again.',
   'problem.LOST_HISTORY':
-    'The ledger was restored or recovered. Blocks that this page showed earlier are no longer part of it. Check your latest calls.',
+    'The ledger was restored or recovered. Blocks that this page showed earlier are no longer part of it. ' +
+    'Check your latest calls.',
   'problem.BEHIND':
-    'This node lacks blocks that this page showed earlier. It is catching up, or the ledger was restored. Check your latest calls.',
+    'This node lacks blocks that this page showed earlier. It is catching up, or the ledger was restored. ' +
+    'Check your latest calls.',
   'problem.RECOVERY_NOT_ACCEPTED': 'Not proven: this depends on a recovery',
 
   // Proofs
@@ -225,7 +227,8 @@ export const EN = {
 
   'release.title': 'Release a contract',
   'release.introduction':
-    'Choose the jar that you built. This node checks its contracts and shows what would change. Nothing goes to the ledger yet.',
+    'Choose the jar that you built. This node checks its contracts and shows what would change. ' +
+    'Nothing goes to the ledger yet.',
   'release.needGovernor': 'Only a governor can do this. Sign in under {link}.',
   'release.jar': 'Jar with the contracts (at most 8 MB)',
   'release.settings': 'Settings (optional)',
@@ -259,7 +262,8 @@ export const EN = {
   'versions.unannounced': 'No validator has announced it yet; needed: {quorum}.',
   'versions.consents': 'This node consents to running it.',
   'versions.noConsent':
-    'The operator of this node has not consented to version {version}. Without that, the node executes no block that needs it.',
+    'The operator of this node has not consented to version {version}. ' +
+    'Without that, the node executes no block that needs it.',
   'versions.cannotRun': 'This node cannot run version {version}.',
 
   'governance.title': 'Governance',

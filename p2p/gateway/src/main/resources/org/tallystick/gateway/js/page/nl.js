@@ -97,15 +97,18 @@ export const NL = {
   'problem.NOT_A_HOLDER':
     'Deze node bewaart zulke persoonsgegevens niet. Gebruik de pagina van de verantwoordelijke organisatie.',
   'problem.UnknownClass':
-    'De verantwoordelijke organisatie heeft het bewaren van zulke persoonsgegevens niet geregeld. Er is niets opgeslagen.',
+    'De verantwoordelijke organisatie heeft het bewaren van zulke persoonsgegevens niet geregeld. ' +
+    'Er is niets opgeslagen.',
   'problem.TOO_LARGE': 'Dit is te groot. Persoonsgegevens en hun bestanden moeten samen onder de 8 MB blijven.',
   'problem.WRONG_DEPOSIT': 'Deze node heeft iets anders opgeslagen dan u invulde. Er is niets ondertekend.',
   'problem.EXPIRED': 'De tijd is verstreken. Controleer de klok van dit apparaat.',
   'problem.CHANGED': 'Het gevolg van dit voorstel is veranderd. Lees het opnieuw.',
   'problem.LOST_HISTORY':
-    'Het grootboek is teruggezet of hersteld. Blokken die deze pagina eerder toonde horen er niet meer bij. Controleer uw laatste opdrachten.',
+    'Het grootboek is teruggezet of hersteld. Blokken die deze pagina eerder toonde horen er niet meer bij. ' +
+    'Controleer uw laatste opdrachten.',
   'problem.BEHIND':
-    'Deze node mist blokken die deze pagina eerder toonde. De node loopt achter, of het grootboek is teruggezet. Controleer uw laatste opdrachten.',
+    'Deze node mist blokken die deze pagina eerder toonde. De node loopt achter, of het grootboek is teruggezet. ' +
+    'Controleer uw laatste opdrachten.',
   'problem.RECOVERY_NOT_ACCEPTED': 'Niet bewezen: dit hangt af van een herstel',
 
   // Proofs
@@ -120,7 +123,8 @@ export const NL = {
   'proof.transaction': 'Het bevat deze transactie: {story}',
   'proof.row': 'Na dat blok stond er in deze rij:',
   'proof.ledger':
-    'Dit geldt voor het grootboek waarvan het id onder aan deze pagina staat. Vergelijk dat id met dat van een ander lid.',
+    'Dit geldt voor het grootboek waarvan het id onder aan deze pagina staat. ' +
+    'Vergelijk dat id met dat van een ander lid.',
   'proof.restsOnGenesis': 'Het vertrouwt de eerste validators, ook als die zijn vertrokken.',
   'proof.restsOnCheckpoint': 'Het gaat uit van uw controlepunt.',
   'proof.download': 'Download het bewijs',
@@ -231,7 +235,8 @@ export const NL = {
 
   'release.title': 'Een contract uitbrengen',
   'release.introduction':
-    'Kies de jar die u hebt gebouwd. Deze node controleert de contracten erin en toont wat er zou veranderen. Er gaat nog niets naar het grootboek.',
+    'Kies de jar die u hebt gebouwd. Deze node controleert de contracten erin en toont wat er zou veranderen. ' +
+    'Er gaat nog niets naar het grootboek.',
   'release.needGovernor': 'Alleen een bestuurder kan dit doen. Meld u aan onder {link}.',
   'release.jar': 'Jar met de contracten (hoogstens 8 MB)',
   'release.settings': 'Instellingen (niet verplicht)',
@@ -266,7 +271,8 @@ export const NL = {
   'versions.unannounced': 'Nog geen validator heeft haar gemeld; nodig: {quorum}.',
   'versions.consents': 'Deze node stemt in met het uitvoeren ervan.',
   'versions.noConsent':
-    'De beheerder van deze node heeft niet ingestemd met versie {version}. Zonder instemming voert de node geen blok uit dat die versie nodig heeft.',
+    'De beheerder van deze node heeft niet ingestemd met versie {version}. ' +
+    'Zonder instemming voert de node geen blok uit dat die versie nodig heeft.',
   'versions.cannotRun': 'Deze node kan versie {version} niet uitvoeren.',
 
   'governance.title': 'Bestuur',
@@ -342,7 +348,8 @@ export const NL = {
 
   'myData.title': 'Mijn gegevens',
   'myData.hint':
-    'Dit wordt over uw account bewaard. Wilt u iets laten verbeteren of wissen? Vraag het de verantwoordelijke organisatie.',
+    'Dit wordt over uw account bewaard. ' +
+    'Wilt u iets laten verbeteren of wissen? Vraag het de verantwoordelijke organisatie.',
   'myData.nothingHeld': 'Over dit account wordt niets bewaard.',
   'myData.since': 'Sinds',
   'myData.keptUntil': 'Bewaard tot',
