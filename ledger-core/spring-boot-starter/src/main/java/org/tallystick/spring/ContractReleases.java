@@ -133,8 +133,8 @@ final class ContractReleases implements SmartLifecycle {
     }
 
     private SettingException cannotGoOn(String remedy) {
-        return new SettingException(
-                remedy + ". Or delete " + settings.path(Setting.DIRECTORY) + " and the lists to begin anew");
+        return new SettingException(remedy + ". For an empty ledger instead, delete the directory "
+                + settings.path(Setting.DIRECTORY) + " and the ledger's SQL tables");
     }
 
     private Versions versions() {

@@ -32,8 +32,9 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
         } else if (cause.getClass() != LedgerException.class) {
             return null; // no failure to open, but for example a reverted call: Spring shows its stack trace
         } else if (message.contains("contract")) {
-            action =
-                    "Leave released records as they are, and raise the version of an edited contract. With tallystick.development you can also delete the directory and the lists to begin anew.";
+            action = "Do not change the fields of a released record, and raise the version of an edited contract."
+                    + " With tallystick.development you can start an empty ledger instead:"
+                    + " delete the ledger's directory and its SQL tables.";
         }
         return new FailureAnalysis("The ledger cannot be opened: " + message + ".", action, cause);
     }
