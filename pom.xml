@@ -40,9 +40,11 @@
     <module>p2p</module>
     <module>storage/projection</module>
     <module>p2p/gateway</module>
+    <module>ledger-core/signers</module>
     <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
     <module>examples</module>
     <module>ledger-core/node</module>
+    <module>p2p/application</module>
     <module>examples/municipality</module>
     <module>ledger-core/spring-boot-starter</module>
     <module>benchmarks</module>
@@ -103,6 +105,12 @@
     <spring.version>6.2.19</spring.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <newest.spring-boot.version>4.2.0</newest.spring-boot.version>
+    <anyascii.version>0.3.3</anyascii.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
+    <iban4j.version>3.2.11-RELEASE</iban4j.version>
+    <jna.version>5.18.1</jna.version>
+    <nimbus.version>11.39</nimbus.version>
+    <zxing.version>3.5.4</zxing.version>
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- The oldest versions that an application may bring instead; HostEnvironment names them, HostEnvironmentIT uses them. -->
@@ -203,6 +211,16 @@
         <artifactId>tallystick-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-signers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-application</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <!-- libraries -->
       <dependency>
@@ -251,6 +269,38 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+
+      <!-- the application kit, and keys in devices -->
+      <dependency>
+        <groupId>com.anyascii</groupId>
+        <artifactId>anyascii</artifactId>
+        <version>${anyascii.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.iban4j</groupId>
+        <artifactId>iban4j</artifactId>
+        <version>${iban4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.zxing</groupId>
+        <artifactId>core</artifactId>
+        <version>${zxing.version}</version>
       </dependency>
 
       <!-- programs only: benchmarks and examples -->

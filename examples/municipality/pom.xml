@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-node</artifactId>
+      <artifactId>tallystick-application</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -58,21 +58,6 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.zxing</groupId>
-      <artifactId>core</artifactId>
-      <version>3.5.4</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-      <version>1.14.1</version>
-    </dependency>
-    <dependency>
-      <groupId>org.iban4j</groupId>
-      <artifactId>iban4j</artifactId>
-      <version>3.2.11-RELEASE</version>
     </dependency>
     <dependency>
       <groupId>software.amazon.cryptools</groupId>

@@ -41,6 +41,10 @@
       <artifactId>tallystick-gateway</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-signers</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <optional>true</optional>
@@ -96,6 +100,7 @@
                     <include>org.rocksdb:rocksdbjni</include>
                     <include>com.h2database:h2</include>
                     <include>info.picocli:picocli</include>
+                    <include>net.java.dev.jna:jna</include>
                     <include>org.postgresql:postgresql</include>
                     <include>org.checkerframework:checker-qual</include>
                     <include>org.slf4j:slf4j-simple</include>

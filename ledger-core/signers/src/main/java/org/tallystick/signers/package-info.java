@@ -1,0 +1,2 @@
+/** Signers whose keys stay in a device or a vault. */
+package org.tallystick.signers;

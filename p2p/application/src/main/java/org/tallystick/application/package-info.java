@@ -1,0 +1,2 @@
+/** What every application with pages needs. */
+package org.tallystick.application;
