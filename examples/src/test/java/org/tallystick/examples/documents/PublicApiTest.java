@@ -17,11 +17,15 @@ import org.tallystick.api.Ledger;
 @Tag("gate")
 class PublicApiTest {
     private static final int MAX_PROMISED_TYPES = 225;
+    private static final int MAX_KIT_TYPES = 45;
     private static final int MAX_LEDGER_METHODS = 26;
 
     private static final Path ROOT =
             Path.of(System.getProperty("basedir", "")).toAbsolutePath().getParent();
     private static final Path TEST_KIT = ROOT.resolve("ledger-core/testkit");
+    private static final List<Path> KIT = Stream.of("ledger-core/contracts", "p2p/application", "ledger-core/signers")
+            .map(ROOT::resolve)
+            .toList();
     private static final Path PROMISE = ROOT.resolve("ledger-core/docs/reference/compatibility.md");
     private static final List<String> PROMISED_OF_TEST_KIT = List.of("ContractBench", "ReleasedSchemas");
 
@@ -32,13 +36,31 @@ class PublicApiTest {
     void fewTypesArePromised() throws IOException {
         List<String> promised = new ArrayList<>(PROMISED_OF_TEST_KIT);
         for (Path library : libraries()) {
-            promised.addAll(promisedTypesOf(library));
+            if (!KIT.contains(library)) {
+                promised.addAll(promisedTypesOf(library));
+            }
         }
 
         assertThat(promised).as("a type of the core and one of a nested module").contains("Ledger", "SqlProjection");
         assertThat(promised)
                 .as("public top-level types; make a new one package-private, or move it to an internal package")
                 .hasSizeLessThanOrEqualTo(MAX_PROMISED_TYPES);
+    }
+
+    @Test
+    void theLibrariesForApplicationsPromiseFewTypes() throws IOException {
+        List<String> promised = new ArrayList<>();
+        for (Path library : libraries()) {
+            if (KIT.contains(library)) {
+                promised.addAll(promisedTypesOf(library));
+            }
+        }
+
+        assertThat(promised)
+                .as(
+                        "public top-level types of contracts, application and signers; nest records, or use an internal package")
+                .contains("Entitlement")
+                .hasSizeLessThanOrEqualTo(MAX_KIT_TYPES);
     }
 
     @Test
