@@ -1,10 +1,12 @@
 // The building blocks of the gateway's page that the pages of applications can use too. page.css styles them.
 
 export { actionButton, download, live, output, problem, refresh } from './js/page/actions.js';
-export { badge, card, commas, el, facts, fill, lines, link, note, short, table } from './js/page/elements.js';
+export { barChart, lineChart, svg } from './js/page/charts.js';
+export { badge, card, commas, disclosure, el, facts, fill, lines, link, note, short, table } from './js/page/elements.js';
 export { duration, number, time } from './js/page/formats.js';
 export { session, storedTrust } from './js/page/session.js';
 export { fields, sentence, show, story, title } from './js/page/values.js';
 
 /** @typedef {import('./js/page/elements.js').Attributes} Attributes */
 /** @typedef {import('./js/page/elements.js').Child} Child */
+/** @typedef {import('./js/page/charts.js').Chart} Chart */

@@ -2,6 +2,8 @@
 
 export const EN = {
   // Words of several screens
+  'chart.asTable': 'Show as a table',
+  'chart.empty': 'There are no figures yet.',
   'common.none': 'None',
   'common.yes': 'yes',
   'common.no': 'no',

@@ -3,6 +3,8 @@
 /** @type {Record<keyof typeof import('./en.js').EN, string>} */
 export const NL = {
   // Words of several screens
+  'chart.asTable': 'Toon als tabel',
+  'chart.empty': 'Er zijn nog geen cijfers.',
   'common.none': 'Geen',
   'common.yes': 'ja',
   'common.no': 'nee',

@@ -1,0 +1,64 @@
+// The arithmetic of charts: round ticks, and the outlines of lines and bands. Nothing here needs a document.
+
+/** @typedef {number | null | undefined} Measurement a value, or none */
+
+const TICK_INTERVALS = 4;
+const ROUND_STEPS = [1, 2, 5, 10];
+
+/**
+ * @param {Measurement} value
+ * @returns {value is number}
+ */
+export function isMeasured(value) {
+  return Number.isFinite(value);
+}
+
+/**
+ * Round values at equal distances, from 0 or below to the greatest value or above. Whole values get whole ticks.
+ * @param {Measurement[]} values
+ * @returns {number[]} at least two, ascending
+ */
+export function ticksFor(values) {
+  const measured = values.filter(isMeasured);
+  const low = measured.reduce((least, value) => Math.min(least, value), 0);
+  const high = measured.reduce((greatest, value) => Math.max(greatest, value), 0);
+  if (low === high) {
+    return [0, 1];
+  }
+  const roughStep = Math.max((high - low) / TICK_INTERVALS, measured.every(Number.isInteger) ? 1 : 0);
+  const magnitude = 10 ** Math.floor(Math.log10(roughStep));
+  const step = magnitude * (ROUND_STEPS.find((round) => round * magnitude >= roughStep) ?? 1);
+  const first = Math.floor(low / step);
+  const count = Math.ceil(high / step) - first + 1;
+  return Array.from({ length: count }, (_, index) => Number(((first + index) * step).toPrecision(12)));
+}
+
+/**
+ * The stretches without a gap, so that a missing value is never drawn as if it had been measured.
+ * @param {Measurement[]} values
+ * @returns {number[][]} the indexes of each stretch
+ */
+export function stretchesOf(values) {
+  /** @type {number[][]} */
+  const stretches = [];
+  values.forEach((value, index) => {
+    if (isMeasured(value)) {
+      if (!isMeasured(values[index - 1])) {
+        stretches.push([]);
+      }
+      stretches[stretches.length - 1].push(index);
+    }
+  });
+  return stretches;
+}
+
+/**
+ * The columns that get a label: evenly spread, beginning with the first.
+ * @param {number} columns
+ * @param {number} maxLabels
+ * @returns {number[]} their indexes
+ */
+export function labelledColumns(columns, maxLabels) {
+  const stride = Math.max(1, Math.ceil(columns / maxLabels));
+  return Array.from({ length: Math.ceil(columns / stride) }, (_, index) => index * stride);
+}

@@ -1,0 +1,197 @@
+// Line and bar charts. Only the marks are SVG, stretched to the width that there is; all text is HTML, so it stays
+// legible on a phone. Series differ in their dashes as well as their colours, and each chart has its figures as a table.
+import { language } from '../../words.js';
+import { isMeasured, labelledColumns, stretchesOf, ticksFor } from './chart-scales.js';
+import { disclosure, el, table } from './elements.js';
+import { t } from './texts.js';
+
+/** @import { Measurement } from './chart-scales.js' */
+
+/**
+ * @typedef {object} Series
+ * @property {string} name
+ * @property {Measurement[]} values one for each label; null leaves a gap
+ * @property {Measurement[]} [low] with `high`, in a line chart: the band in which a forecast is expected to lie
+ * @property {Measurement[]} [high]
+ */
+
+/**
+ * @typedef {object} Chart
+ * @property {string} title for screen readers; the visible heading is that of the card around the chart
+ * @property {string} axis what the labels are, such as "Month"
+ * @property {string[]} labels one for each column, from left to right
+ * @property {Series[]} series at most four can be told apart
+ * @property {(value: number) => string} [format] a plain number by default
+ * @property {{name: string, value: number}} [limit] a level line, such as a budget
+ * @property {string} [summary] one sentence that says what the chart shows
+ */
+
+/** @typedef {{x: (column: number) => number, y: (value: Measurement) => number, columnWidth: number}} Scale */
+
+/** The width and the height of the plot, in its own units. */
+const SIDE = 1_000;
+const MAX_LABELS = 6;
+const SERIES_STYLES = 4;
+const FILLED_PART_OF_COLUMN = 0.72;
+
+/**
+ * Makes an SVG element.
+ * @param {string} name
+ * @param {Record<string, string | number>} attributes
+ * @param {(Node | string)[]} children
+ * @returns {SVGElement}
+ */
+export function svg(name, attributes, ...children) {
+  const element = document.createElementNS('http://www.w3.org/2000/svg', name);
+  Object.entries(attributes).forEach(([attribute, value]) => element.setAttribute(attribute, String(value)));
+  element.append(...children);
+  return element;
+}
+
+/**
+ * Values over time, with the band of a forecast for each series that has `low` and `high`.
+ * @param {Chart} chart
+ * @returns {HTMLElement}
+ */
+export function lineChart(chart) {
+  return figure(chart, 'line', (series, _, scale) => [...band(series, scale), line(series.values, scale)]);
+}
+
+/**
+ * Amounts to compare. Several series stand side by side.
+ * @param {Chart} chart
+ * @returns {HTMLElement}
+ */
+export function barChart(chart) {
+  return figure(chart, 'bar', ({ values }, place, { x, y, columnWidth }) => {
+    const width = (columnWidth * FILLED_PART_OF_COLUMN) / chart.series.length;
+    const offset = width * (place - chart.series.length / 2);
+    return stretchesOf(values)
+      .flat()
+      .map((column) => {
+        const [zero, end] = [y(0), y(values[column])];
+        return svg('rect', { x: x(column) + offset, y: Math.min(zero, end), width, height: Math.abs(zero - end) });
+      });
+  });
+}
+
+/**
+ * @param {Measurement[]} values
+ * @param {Scale} scale
+ */
+function line(values, { x, y }) {
+  const strokes = stretchesOf(values).map((columns) => columns.map((column) => `${x(column)} ${y(values[column])}`));
+  // A stroke of no length has round ends, so a lone value shows as a dot.
+  return svg('path', { class: 'stroke', d: strokes.map((points) => `M${points.join('L')}h0`).join('') });
+}
+
+/**
+ * @param {Series} series
+ * @param {Scale} scale
+ */
+function band({ low = [], high = [] }, { x, y }) {
+  return stretchesOf(low.map((value, column) => (isMeasured(high[column]) ? value : null))).map((columns) => {
+    const upper = columns.map((column) => `${x(column)},${y(high[column])}`);
+    const lower = columns.map((column) => `${x(column)},${y(low[column])}`).reverse();
+    return svg('polygon', { points: [...upper, ...lower].join(' ') });
+  });
+}
+
+/** @param {number} value */
+function plainNumber(value) {
+  return value.toLocaleString(language);
+}
+
+/**
+ * @param {Chart} chart
+ * @param {'line' | 'bar'} kind
+ * @param {(series: Series, place: number, scale: Scale) => SVGElement[]} marksOf
+ */
+function figure(chart, kind, marksOf) {
+  const { title, labels, series, limit, summary, format = plainNumber } = chart;
+  const all = series.flatMap(({ values, low = [], high = [] }) => [...values, ...low, ...high]);
+  if (!all.some(isMeasured)) {
+    return el('p.soft', t('chart.empty'));
+  }
+  const ticks = ticksFor([...all, limit?.value]);
+  const [bottom, top] = [ticks[0], ticks[ticks.length - 1]];
+  const columnWidth = SIDE / labels.length;
+  /** @type {Scale} */
+  const scale = {
+    columnWidth,
+    x: (column) => (column + 0.5) * columnWidth,
+    y: (value) => (SIDE * (top - Number(value))) / (top - bottom),
+  };
+  /** @type {(style: string, value: number) => SVGElement} */
+  const level = (style, value) => svg('path', { class: style, d: `M0 ${scale.y(value)}H${SIDE}` });
+  const plot = svg(
+    'svg',
+    { viewBox: `0 0 ${SIDE} ${SIDE}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': title },
+    ...ticks.map((tick) => level('grid', tick)),
+    ...series.map((each, place) => svg('g', { class: styleOf(place) }, ...marksOf(each, place, scale))),
+    ...(limit ? [level('stroke limit', limit.value)] : []),
+    ...labels.map((_, column) => tooltip(chart, column, columnWidth)),
+  );
+  const tickLabels = ticks.map((tick) => el('span', format(tick)));
+  return el(
+    `figure.chart.${kind}`,
+    summary && el('figcaption', summary),
+    el('div.plot', el('div.ticks', { 'aria-hidden': 'true' }, tickLabels), plot, columnLabels(labels)),
+    legend(chart),
+    disclosure(t('chart.asTable'), figures(chart)),
+  );
+}
+
+/** @param {number} place of a series */
+function styleOf(place) {
+  return `series-${place % SERIES_STYLES}`;
+}
+
+/**
+ * @param {Chart} chart
+ * @param {number} column
+ * @param {number} width
+ */
+function tooltip(chart, column, width) {
+  const values = chart.series.map((series) => `${series.name}: ${cellOf(chart, series, column)}`);
+  const text = svg('title', {}, [chart.labels[column], ...values].join('\n'));
+  return svg('rect', { class: 'column', x: column * width, width, height: SIDE }, text);
+}
+
+/** @param {string[]} labels */
+function columnLabels(labels) {
+  const shown = labelledColumns(labels.length, MAX_LABELS).map((column) => {
+    const label = el('span', labels[column]);
+    label.style.left = `${(100 * (column + 0.5)) / labels.length}%`;
+    return label;
+  });
+  return el(shown.length > MAX_LABELS / 2 ? 'div.labels.many' : 'div.labels', { 'aria-hidden': 'true' }, shown);
+}
+
+/** @param {Chart} chart */
+function legend({ series, limit, format = plainNumber }) {
+  /** @type {(style: string, name: string) => HTMLElement} */
+  const entry = (style, name) => {
+    const sample = svg('path', { class: 'stroke', d: 'M2 6H26' });
+    return el('li', svg('svg', { class: style, viewBox: '0 0 28 12', 'aria-hidden': 'true' }, sample), name);
+  };
+  const entries = series.map(({ name }, place) => entry(styleOf(place), name));
+  return el('ul.legend', entries, limit && entry('limit', `${limit.name}: ${format(limit.value)}`));
+}
+
+/**
+ * @param {Chart} chart
+ * @param {Series} series
+ * @param {number} column
+ */
+function cellOf({ format = plainNumber }, { values, low, high }, column) {
+  const [value, least, greatest] = [values[column], low?.[column], high?.[column]];
+  const range = isMeasured(least) && isMeasured(greatest) ? ` (${format(least)} – ${format(greatest)})` : '';
+  return isMeasured(value) ? format(value) + range : '–';
+}
+
+/** @param {Chart} chart */
+function figures(chart) {
+  const rows = chart.labels.map((label, column) => [label, ...chart.series.map((each) => cellOf(chart, each, column))]);
+  return table(chart.title, [chart.axis, ...chart.series.map(({ name }) => name)], rows);
+}
