@@ -1,4 +1,5 @@
 # Starts the program, given java and classpath. JAVA_OPTS adds options of the JVM.
+# TALLYSTICK_CLASSPATH adds the jars of an application, as in /opt/town/*.
 # shellcheck shell=sh disable=SC2086,SC2154
 
 # Java decodes arguments and file names by the locale, and cron and systemd give it none.
@@ -37,4 +38,4 @@ set -f
 exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr \
     --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.showDateTime=true \
     -Dorg.slf4j.simpleLogger.dateTimeFormat="yyyy-MM-dd'T'HH:mm:ssXXX" -Dorg.slf4j.simpleLogger.showShortLogName=true \
-    ${JAVA_OPTS:-} -cp "$classpath" org.tallystick.node.cli.Tallystick "$@"
+    ${JAVA_OPTS:-} -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.node.cli.Tallystick "$@"

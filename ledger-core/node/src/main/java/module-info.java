@@ -18,6 +18,8 @@ module org.tallystick.node {
     exports org.tallystick.node;
     exports org.tallystick.node.cluster;
 
+    uses org.tallystick.node.NodeApplication;
+
     opens org.tallystick.node.cli to
             info.picocli;
 }

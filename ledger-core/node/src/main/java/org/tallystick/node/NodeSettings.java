@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.crypto.JdkProvider;
@@ -46,6 +48,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.p2p.NettyTransport;
+import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
@@ -55,11 +58,9 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
  * Makes the parts of a node from its settings. Methods read files, and throw {@link SettingException} for a wrong value.
- *
- * @param prefix stands before the name of a setting in messages
- * @param given the values that differ from the presets
+ * Safe for use by several threads. Close the settings after the node, since they own the connections to devices with keys.
  */
-public record NodeSettings(String prefix, Map<Setting, String> given) {
+public final class NodeSettings implements AutoCloseable {
     /** The name of the key in an account's key file. */
     public static final String ACCOUNT_KEY = "account";
 
@@ -72,10 +73,81 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
     private static final Pattern LOOPBACK_HOST = Pattern.compile("localhost|127\\..*|::1");
     private static final int PASSPHRASE_BYTES = 24;
 
-    /** Copies the values. */
-    public NodeSettings {
-        given = Map.copyOf(given);
+    private final String prefix;
+    private final Map<Setting, String> given;
+    private final Map<String, String> givenToApplication;
+    private LoadedApplication application;
+
+    /**
+     * Copies the values.
+     *
+     * @param prefix stands before the name of a setting in messages
+     * @param given the values that differ from the presets
+     */
+    public NodeSettings(String prefix, Map<Setting, String> given) {
+        this(prefix, given, Map.of());
     }
+
+    /** The same with values for the {@link NodeApplication}, by their names after {@code application.}. */
+    public NodeSettings(String prefix, Map<Setting, String> given, Map<String, String> givenToApplication) {
+        this.prefix = prefix;
+        this.given = Map.copyOf(given);
+        this.givenToApplication = Map.copyOf(givenToApplication);
+    }
+
+    /** The values of the node's own settings that were given. */
+    public Map<Setting, String> given() {
+        return given;
+    }
+
+    String prefix() {
+        return prefix;
+    }
+
+    /** The application that {@link Setting#APPLICATION} names. The first call loads it, and checks the names of its settings. */
+    public Optional<NodeApplication> application() {
+        return loadedApplication().map(LoadedApplication::application);
+    }
+
+    /** The settings and keys of {@link #application()}. */
+    public Optional<NodeApplication.Values> applicationValues() {
+        return loadedApplication().map(Function.identity());
+    }
+
+    /** All settings of {@link #application()}, with those of its signers; none without one. */
+    public List<NodeApplication.Option> applicationOptions() {
+        return loadedApplication().map(LoadedApplication::options).orElse(List.of());
+    }
+
+    private synchronized Optional<LoadedApplication> loadedApplication() {
+        String name = text(Setting.APPLICATION);
+        if (name.isEmpty() && !givenToApplication.isEmpty()) {
+            throw wrong(Setting.APPLICATION, "it is empty, but there are settings of an application");
+        } else if (!name.isEmpty() && application == null) {
+            application = new LoadedApplication(LoadedApplication.find(name, this), this, givenToApplication);
+        }
+        return Optional.ofNullable(application);
+    }
+
+    /** Adds the projection, the application and the gateway to a node, as far as it has them, and returns its builder. */
+    public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
+        Optional<HttpGateway> gateway = gateway();
+        projection.ifPresent(node::service);
+        loadedApplication()
+                .ifPresent(loaded -> loaded.application()
+                        .configure(new NodeApplication.Setup(this, loaded, node, gateway, projection)));
+        gateway.ifPresent(node::service);
+        return node;
+    }
+
+    Signer openOrCreateKey(String name) {
+        createPassphrase();
+        return KeyFile.openOrCreate(file(name), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
+    }
+
+    /** Ends the connections to devices. Their signers then throw. */
+    @Override
+    public void close() {}
 
     /** The given value of a setting, or else its preset, without surrounding white space. Empty means not set. */
     public String text(Setting setting) {
@@ -192,8 +264,16 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
                 .witnessedBy(file("store.witness"), Set.copyOf(each(Setting.DECLARE_LOSS, code -> code)));
     }
 
-    /** Makes the directory, a random passphrase and the keys of node and account, as far as they are missing. */
+    /** Makes the directory, a random passphrase and the keys of node, account and application, as far as they are missing. */
     public Identity createKeys() {
+        createPassphrase();
+        Identity identity = Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
+        KeyFile.openOrCreate(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
+        loadedApplication().ifPresent(loaded -> loaded.application().signers().forEach(loaded::signer));
+        return identity;
+    }
+
+    private void createPassphrase() {
         try {
             if (!Files.isDirectory(path(Setting.DIRECTORY))) {
                 OwnerOnlyFile.directory(path(Setting.DIRECTORY));
@@ -207,9 +287,6 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         } catch (IOException e) {
             throw wrong(Setting.DIRECTORY, e.getMessage() + " cannot be written");
         }
-        Identity identity = Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
-        KeyFile.openOrCreate(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
-        return identity;
     }
 
     /** Begins a genesis with the engine bft, the built-in contracts, and the code of other contracts. */
@@ -223,10 +300,26 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
         return genesis;
     }
 
+    /** As {@link #founding}, with what {@link #application()} adds. */
+    public Genesis.Builder foundingWithApplication(String network, List<Contract<?>> contracts) {
+        Genesis.Builder genesis = founding(network, withThoseOfApplication(contracts));
+        application().ifPresent(loaded -> loaded.amendGenesis(genesis));
+        return genesis;
+    }
+
+    private List<Contract<?>> withThoseOfApplication(List<Contract<?>> contracts) {
+        List<Contract<?>> all = new ArrayList<>(contracts);
+        application().ifPresent(loaded -> all.addAll(loaded.contracts()));
+        return all;
+    }
+
     /** The genesis of a ledger with one validator and one governor. */
     public static Genesis alone(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
-        return founding(DEVELOPMENT_NETWORK, contracts)
-                .validator(identity.validator("developer"))
+        return alone(founding(DEVELOPMENT_NETWORK, contracts), identity, governor);
+    }
+
+    private static Genesis alone(Genesis.Builder genesis, Identity identity, PublicKey governor) {
+        return genesis.validator(identity.validator("developer"))
                 .governance(
                         new Governance(List.of(new Governor("developer", AccountCodec.idOf(governor), governor)), 1, 1))
                 .build();
@@ -297,11 +390,12 @@ public record NodeSettings(String prefix, Map<Setting, String> given) {
                 .storage(storage())
                 .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
+            Genesis.Builder begun = foundingWithApplication(DEVELOPMENT_NETWORK, contracts);
             GenesisFile.save(
-                    path(Setting.GENESIS), alone(createKeys(), account().publicKey(), contracts));
+                    path(Setting.GENESIS), alone(begun, createKeys(), account().publicKey()));
         }
         Genesis genesis = genesis();
-        contracts.forEach(node::contract);
+        withThoseOfApplication(contracts).forEach(node::contract);
         governor().ifPresent(node::governor);
         each(Setting.ACCEPTED_CODE, text -> node.acceptCode(Hash.fromHex(text)));
         if (flag(Setting.ACCEPT_DECIDED_CODE)) {

@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum Setting {
     DIRECTORY("ledger", "The node's directory; other paths are relative to it"),
     DEVELOPMENT("false", "Whether to make keys and a ledger of this one node if they are missing"),
+    APPLICATION("", "The name of an application on the class path that runs in this node; none if empty"),
     GENESIS("genesis.json", "The genesis file"),
     KEYS("node.p12", "The file with the node's keys"),
     ACCOUNT("account.p12", "The file with the key that signs this organisation's calls"),

@@ -149,7 +149,7 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            Genesis.Builder builder = NodeSettings.founding(network, List.of());
+            Genesis.Builder builder = program.settings().foundingWithApplication(network, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<Governor> governors = new ArrayList<>();
             for (Path file : files) {

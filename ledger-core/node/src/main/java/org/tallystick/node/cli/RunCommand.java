@@ -57,10 +57,8 @@ final class RunCommand implements Local {
                 end.completeExceptionally(Exit.FAILED.because(health.describe()));
             }
         });
-        if (settings.flag(Setting.PROJECTION)) {
-            builder.service(projection(settings));
-        }
-        settings.gateway().ifPresent(builder::service);
+        settings.addServices(
+                builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (Ledger ledger = builder.open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -75,6 +76,8 @@ import picocli.CommandLine.ScopeType;
         })
 public final class Tallystick {
     static final String FILE = "tallystick.properties";
+    private static final String APPLICATION_KEYS = "application.";
+    private static final String APPLICATION_VARIABLES = "TALLYSTICK_APPLICATION_";
     private static final String ASK_SETTINGS = "--ledger-settings";
     private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
@@ -366,13 +369,24 @@ public final class Tallystick {
                 given.put(setting, value);
             }
         }
+        Map<String, String> ofApplication = new HashMap<>();
+        for (String name : file.stringPropertyNames()) {
+            if (name.startsWith(APPLICATION_KEYS)) {
+                ofApplication.put(name.substring(APPLICATION_KEYS.length()), (String) file.remove(name));
+            }
+        }
+        environment.forEach((name, value) -> {
+            if (name.startsWith(APPLICATION_VARIABLES)) {
+                ofApplication.put(name.substring(APPLICATION_VARIABLES.length()), value);
+            }
+        });
         if (!file.isEmpty()) {
             throw SettingException.unknown(
                     Collections.min(file.stringPropertyNames()),
                     Stream.of(Setting.values()).map(Setting::key).toList());
         }
         given.put(Setting.DIRECTORY, home.toString());
-        return new NodeSettings("the setting ", given);
+        return new NodeSettings("the setting ", given, ofApplication);
     }
 
     private static Properties readProperties(Path file) throws IOException {
