@@ -6,7 +6,17 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** What people read for a record, a field or a value of an enum, in one language. Never part of what is executed. */
+/**
+ * What people read for a record, a field or a value of an enum, in one language. Never part of what is executed. A
+ * contract can also list its labels with {@link RecordContract#labels}, each under its path:
+ *
+ * <ul>
+ *   <li>{@code Pay}: the sentence of a record. In it {@code {terms.until}} stands for a value, and {@code {sender}} for
+ *       the sender. A nested record or a signed statement is shown by its own sentence.
+ *   <li>{@code Pay.amount} or {@code Status.OPEN}: the word for one field, or for a value of an enum.
+ *   <li>{@code amount}: the word for every field, table and unit of that name, and the title of a record {@code Amount}.
+ * </ul>
+ */
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})
 @Retention(RetentionPolicy.RUNTIME)
 @Repeatable(Label.List.class)

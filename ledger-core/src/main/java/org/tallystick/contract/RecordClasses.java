@@ -305,12 +305,16 @@ final class RecordClasses implements Binding {
 
     private void collectLabels(String path, AnnotatedElement element) {
         for (Label label : element.getAnnotationsByType(Label.class)) {
-            if (!label.in().matches("[a-z]{2}") || label.value().length() > MAX_LABEL_LENGTH) {
-                throw new IllegalArgumentException(
-                        "the label of " + path + " needs a language of two letters, and at most 500 characters");
-            }
-            labels.computeIfAbsent(label.in(), language -> new TreeMap<>()).put(path, label.value());
+            addLabel(label.in(), path, label.value());
         }
+    }
+
+    void addLabel(String language, String path, String text) {
+        if (!language.matches("[a-z]{2}") || text.length() > MAX_LABEL_LENGTH) {
+            throw new IllegalArgumentException(
+                    "the label of " + path + " needs a language of two letters, and at most 500 characters");
+        }
+        labels.computeIfAbsent(language, unused -> new TreeMap<>()).put(path, text);
     }
 
     private static AnnotatedElement field(Class<?> type, String name) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.schema.IndexedField;
+import org.tallystick.internal.schema.LabelLines;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -83,6 +84,19 @@ public abstract class RecordContract implements Contract<Call<?>> {
         ContractCodec.declared(getClass())
                 .filter(type -> Event.class.isAssignableFrom(type) || Reason.class.isAssignableFrom(type))
                 .forEach(type -> classes.record(type, true)); // so that an impossible one is refused here
+    }
+
+    /**
+     * Adds what people read in one language, as {@link Label}s do one by one. Give a path its label in only one of the
+     * two ways.
+     *
+     * @param language two letters of ISO 639-1
+     * @param lines each {@code path = text}, such as {@code amount = bedrag}; {@link Label} lists the kinds of path
+     * @throws IllegalArgumentException for a line of another form, or a path that stands twice
+     */
+    protected final void labels(String language, String lines) {
+        requireUnderConstruction();
+        LabelLines.parse(lines).forEach((path, text) -> classes.addLabel(language, path, text));
     }
 
     /** Registers the rule of a call. */

@@ -5,10 +5,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The unit of a number or amount, such as {@code km} or {@code EUR/100}. */
+/**
+ * The unit of a number or amount, such as {@code km} or {@code EUR/100}. It can depend on an enum in the same record:
+ * {@code terms.measure: MONEY=EUR/100, USES=uses} gives the path of the enum's field, and a unit for each value.
+ */
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Unit {
-    /** At most 32 characters. */
+    /** Part of the schema, so it never changes after a release. */
     String value();
 }

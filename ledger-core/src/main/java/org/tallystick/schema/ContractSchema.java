@@ -6,15 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.IndexedField;
 import org.tallystick.internal.schema.SchemaUnion;
+import org.tallystick.internal.schema.Sentences;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
-import org.tallystick.model.SafeText;
 
 /**
  * What can be called, asked and announced in a contract, and what its state holds. It is a value in the ledger's state, so a
@@ -28,7 +26,7 @@ import org.tallystick.model.SafeText;
  * @param reasons why calls and queries revert
  * @param tables in the order of their numbers, from 1
  * @param personal the records that attachments hold, in the order of their names
- * @param labels what people read, by language and path: a record, {@code Record.field} or {@code Enum.VALUE}
+ * @param labels what people read, by language and path: see {@link org.tallystick.contract.Label}
  */
 public record ContractSchema(
         ContractId contract,
@@ -40,9 +38,6 @@ public record ContractSchema(
         List<Table> tables,
         List<PersonalRecord> personal,
         SortedMap<String, SortedMap<String, String>> labels) {
-    /** A path in braces, as group 2. Group 1 is the quotation mark that a label may have on both sides of it. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
-
     /** A call or query, and the type of its answer. */
     public record Operation(RecordType type, FieldType answer) {}
 
@@ -205,43 +200,9 @@ public record ContractSchema(
 
     /**
      * The label of a record with its values in place of their names in braces; without a label its name and values. The
-     * result is one line that is safe to print, with texts as {@link RecordValue#show} gives them.
+     * result is one line that is safe to print, with texts as {@link RecordValue#show} gives them, and numbers in their units.
      */
     public String describe(RecordValue value, String language) {
-        Optional<String> label = label(value.type().name(), language);
-        if (label.isEmpty()) {
-            return RecordValue.show(value, language);
-        }
-        return SafeText.line(PLACEHOLDER.matcher(label.get()).replaceAll(placeholder -> {
-            String text = shown(value, placeholder.group(2), language);
-            String quote =
-                    text.startsWith("\"") ? "" : placeholder.group(1); // a text that is quoted gets no second pair
-            return Matcher.quoteReplacement(quote + text + quote);
-        }));
-    }
-
-    /** The text for a path such as {@code terms.until}; the placeholder itself if the record has no such field. */
-    private String shown(RecordValue record, String path, String language) {
-        for (int i = 0; i < record.values().size(); i++) {
-            RecordType.Field field = record.type().fields().get(i);
-            Object value = record.values().get(i);
-            String prefix = field.name() + ".";
-            if (path.startsWith(prefix) && value instanceof RecordValue nested) {
-                return shown(nested, path.substring(prefix.length()), language);
-            } else if (field.name().equals(path)) {
-                return shownValue(field.type(), value, language);
-            }
-        }
-        return "{" + path + "}";
-    }
-
-    private String shownValue(FieldType type, Object value, String language) {
-        String text = value instanceof Optional<?> maybe
-                ? maybe.map(present -> RecordValue.show(present, language)).orElse("-")
-                : RecordValue.show(value, language);
-        if (type instanceof FieldType.Choice choice) {
-            return label(choice.name() + "." + text, language).orElse(text);
-        }
-        return text;
+        return new Sentences(this, language).of(value);
     }
 }

@@ -21,7 +21,7 @@ final class SchemaForm {
     private static final int MAX_LABEL = 500;
     private static final int MAX_QUOTED = 200;
     private static final Pattern LANGUAGE = Pattern.compile("[a-z]{2}");
-    private static final Pattern LABEL_PATH = Pattern.compile("\\w{1,64}(\\.\\w{1,64})?");
+    static final Pattern LABEL_PATH = Pattern.compile("\\w{1,64}(\\.\\w{1,64})?");
 
     private final List<String> problems = new ArrayList<>();
 

@@ -1,0 +1,91 @@
+package org.tallystick.internal.schema;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.model.Amount;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordValue;
+
+/**
+ * Fills in the labels of records; see {@link ContractSchema#describe(RecordValue, String)}.
+ *
+ * @param schema has the labels
+ * @param language of the reader
+ */
+public record Sentences(ContractSchema schema, String language) {
+    /** A path in braces, as group 2. Group 1 is the quotation mark that a label may have on both sides of it. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
+
+    /** A label can name one nested record many times, at each depth; so only one level gets sentences. */
+    private static final int MAX_NESTING = 1;
+
+    /** The paths in the braces of a label. */
+    public static List<String> placeholders(String label) {
+        return PLACEHOLDER.matcher(label).results().map(match -> match.group(2)).toList();
+    }
+
+    /** One line that is safe to print. */
+    public String of(RecordValue record) {
+        return of(record, 0);
+    }
+
+    private String of(RecordValue record, int nesting) {
+        Optional<String> label = schema.label(record.type().name(), language);
+        if (label.isEmpty() || nesting > MAX_NESTING) {
+            return RecordValue.show(record, language);
+        }
+        return SafeText.line(PLACEHOLDER.matcher(label.get()).replaceAll(placeholder -> {
+            String text = at(record, placeholder.group(2), nesting);
+            String quote = text.startsWith("\"") ? "" : placeholder.group(1); // a quoted text gets no second pair
+            return Matcher.quoteReplacement(quote + text + quote);
+        }));
+    }
+
+    private String at(RecordValue record, String path, int nesting) {
+        if (FieldPath.field(record.type(), path).isEmpty()) {
+            return "{" + path + "}";
+        }
+        return FieldPath.find(record, path)
+                .flatMap(found -> found.value().map(value -> show(found, value, nesting)))
+                .orElse("-");
+    }
+
+    private String show(FieldPath.Found found, Object value, int nesting) {
+        FieldType declared = found.field().type();
+        FieldType type = declared instanceof FieldType.Maybe maybe ? maybe.of() : declared;
+        if (type instanceof FieldType.Choice choice) {
+            return schema.label(choice.name() + "." + value, language).orElse(value.toString());
+        } else if (value instanceof RecordValue nested) {
+            return of(statementIn(nested).orElse(nested), nesting + 1);
+        }
+        return found.field()
+                .unit()
+                .flatMap(unit -> Units.resolve(unit, found.owner()))
+                .flatMap(unit -> count(value).map(count -> Units.show(count, unit, language, this::word)))
+                .orElseGet(() -> RecordValue.show(value, language));
+    }
+
+    private static Optional<RecordValue> statementIn(RecordValue record) {
+        return FieldPath.find(record, "statement")
+                .filter(found -> record.type().name().startsWith("Signed<"))
+                .flatMap(FieldPath.Found::value)
+                .filter(RecordValue.class::isInstance)
+                .map(RecordValue.class::cast);
+    }
+
+    /** Empty for all but whole numbers, and for the one that stands for no limit. */
+    private static Optional<Long> count(Object value) {
+        Object number = value instanceof Amount amount ? amount.units() : value;
+        return number instanceof Long || number instanceof Integer
+                ? Optional.of(((Number) number).longValue()).filter(count -> count != Long.MAX_VALUE)
+                : Optional.empty();
+    }
+
+    private String word(String name) {
+        return schema.label(name, language).orElse(name);
+    }
+}

@@ -1,0 +1,72 @@
+package org.tallystick.internal.schema;
+
+import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.RecordValue;
+
+/** Reads the text of a {@link org.tallystick.contract.Unit}, and shows numbers in it. */
+public final class Units {
+    private static final Pattern FRACTION = Pattern.compile("(.+)/1(0{1,18})");
+    private static final Pattern DEPENDENT = Pattern.compile("([\\w.]+): (\\w+=.+)");
+
+    private Units() {}
+
+    /**
+     * A unit that depends on an enum, such as {@code measure: MONEY=EUR/100, USES=uses}.
+     *
+     * @param path of the enum's field, from the record that has the number
+     * @param byValue the unit for each value of the enum
+     */
+    public record Dependent(String path, Map<String, String> byValue) {}
+
+    /** Empty for a fixed unit. */
+    public static Optional<Dependent> dependent(String unit) {
+        Matcher parts = DEPENDENT.matcher(unit);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        Map<String, String> byValue = new HashMap<>();
+        for (String pair : parts.group(2).split(", ", -1)) {
+            String[] valueAndUnit = pair.split("=", 2);
+            if (valueAndUnit.length == 2) {
+                byValue.put(valueAndUnit[0], valueAndUnit[1]);
+            }
+        }
+        return Optional.of(new Dependent(parts.group(1), Map.copyOf(byValue)));
+    }
+
+    /** The fixed unit that holds in a record; empty if the record does not tell. */
+    static Optional<String> resolve(String unit, RecordValue owner) {
+        Optional<Dependent> dependent = dependent(unit);
+        if (dependent.isEmpty()) {
+            return Optional.of(unit);
+        }
+        return FieldPath.find(owner, dependent.get().path())
+                .flatMap(FieldPath.Found::value)
+                .map(value -> dependent.get().byValue().get(value.toString()));
+    }
+
+    /** The name in a fixed unit: {@code EUR} in {@code EUR/100}. */
+    public static String name(String unit) {
+        Matcher fraction = FRACTION.matcher(unit);
+        return fraction.matches() ? fraction.group(1) : unit;
+    }
+
+    /** A whole number in a fixed unit, such as {@code 300.00 EUR}; without separators of thousands. */
+    static String show(long count, String unit, String language, UnaryOperator<String> translation) {
+        Matcher fraction = FRACTION.matcher(unit);
+        int digits = fraction.matches() ? fraction.group(2).length() : 0;
+        NumberFormat format = NumberFormat.getNumberInstance(Locale.forLanguageTag(language));
+        format.setGroupingUsed(false);
+        format.setMinimumFractionDigits(digits);
+        return format.format(BigDecimal.valueOf(count, digits)) + " " + SafeText.line(translation.apply(name(unit)));
+    }
+}

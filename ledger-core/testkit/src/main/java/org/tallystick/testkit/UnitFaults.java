@@ -1,0 +1,47 @@
+package org.tallystick.testkit;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.internal.schema.FieldPath;
+import org.tallystick.internal.schema.Units;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+
+/** Finds the amounts that a reader would see without a unit. */
+record UnitFaults(SchemaParts parts, Set<String> excused) {
+    List<String> find() {
+        List<String> faults = new ArrayList<>();
+        Set<String> unitsOfAmounts = new HashSet<>();
+        for (RecordType record : parts.records) {
+            for (RecordType.Field field : record.fields()) {
+                String path = SchemaParts.labelled(record) + "." + field.name();
+                if (SchemaParts.content(field.type()) == FieldType.Basic.AMOUNT) {
+                    field.unit().ifPresent(unitsOfAmounts::add);
+                    if (field.unit().isEmpty() && !excused.contains(path)) {
+                        faults.add(path + " needs a @Unit");
+                    }
+                }
+                field.unit()
+                        .flatMap(Units::dependent)
+                        .filter(unit -> !fits(unit, record))
+                        .ifPresent(unit -> faults.add(
+                                "the unit of " + path + " must name each value of an enum at " + unit.path()));
+            }
+        }
+        boolean haveOneUnit = unitsOfAmounts.size() == 1
+                && Units.dependent(unitsOfAmounts.iterator().next()).isEmpty();
+        parts.bareAmounts.stream()
+                .filter(name -> !haveOneUnit && !excused.contains(name))
+                .forEach(name -> faults.add(name + " has an amount without a unit; put it into a record"));
+        return faults;
+    }
+
+    private static boolean fits(Units.Dependent unit, RecordType record) {
+        Optional<FieldType> type = FieldPath.field(record, unit.path()).map(RecordType.Field::type);
+        return type.orElse(null) instanceof FieldType.Choice choice
+                && unit.byValue().keySet().equals(Set.copyOf(choice.values()));
+    }
+}

@@ -1,0 +1,50 @@
+package org.tallystick.testkit;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.schema.ContractSchema;
+
+/**
+ * Checks that people can read all of a contract in their language: {@code Wording.check(new Voucher(), "en", "nl")}.
+ *
+ * <ul>
+ *   <li>Every call, event, reason and statement has a sentence, and every query a label.
+ *   <li>Every call, event, table, field, value of an enum, record of a sealed interface, personal record and unit has a
+ *       word. In English its name counts as one.
+ *   <li>Every placeholder names a field, and every label something that the contract has.
+ *   <li>Every amount has a unit. An amount that is no field, such as an answer, takes the unit that all fields share.
+ * </ul>
+ */
+public final class Wording {
+    private Wording() {}
+
+    /**
+     * Checks a contract.
+     *
+     * @param languages two letters each
+     * @throws AssertionError with a line for each fault
+     */
+    public static void check(RecordContract contract, String... languages) {
+        check(contract, Set.of(), languages);
+    }
+
+    /**
+     * Checks a contract with amounts that count what its users define, such as a token's.
+     *
+     * @param withoutUnit those amounts, each as {@code Record.field}, or as the name of a table, call or query
+     */
+    public static void check(RecordContract contract, Set<String> withoutUnit, String... languages) {
+        ContractSchema schema = contract.codec().schema();
+        SchemaParts parts = new SchemaParts(schema);
+        SortedSet<String> faults = new TreeSet<>(new UnitFaults(parts, withoutUnit).find());
+        for (String language : List.of(languages)) {
+            faults.addAll(new LabelFaults(schema, parts, language).find());
+        }
+        if (!faults.isEmpty()) {
+            throw new AssertionError("people cannot read all of " + contract.id() + ":\n" + String.join("\n", faults));
+        }
+    }
+}
