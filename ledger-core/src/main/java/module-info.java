@@ -18,6 +18,7 @@ module org.tallystick.core {
     exports org.tallystick.contract;
     exports org.tallystick.contract.access;
     exports org.tallystick.contract.accounts;
+    exports org.tallystick.contract.approvals;
     exports org.tallystick.contract.attachments;
     exports org.tallystick.contract.batch;
     exports org.tallystick.contract.governance;

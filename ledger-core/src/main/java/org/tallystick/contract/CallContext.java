@@ -24,7 +24,16 @@ public interface CallContext extends StateReader {
     /** How many blocks back {@link #blockHash} reaches. */
     int MAX_LOOK_BACK = 256;
 
-    /** The account that sent the call; its signatures have been verified. */
+    /**
+     * The order for which an office makes a call.
+     *
+     * @param id of the order in the contract {@code approvals}
+     * @param preparer the pseudonym of the person who has prepared it
+     * @param approver that of the other person, who has approved it
+     */
+    record ApprovedOrder(Hash id, Hash preparer, Hash approver) {}
+
+    /** The account that sent the call; its signatures have been verified, or those of the order that it carries out. */
     AccountId sender();
 
     /**
@@ -81,6 +90,15 @@ public interface CallContext extends StateReader {
      * @param amount for which it is needed, or zero
      */
     void requireRole(String role, String scope, Amount amount) throws ContractRevert;
+
+    /**
+     * Reverts the call unless two persons have approved it as an order of an office, or the governors have decided on it.
+     * This does not say which office it is, so use {@link #requireRole} as well.
+     */
+    void requireApproval() throws ContractRevert;
+
+    /** The order of which this call is a part; empty unless the sender is an office, so also for the governors. */
+    Optional<ApprovedOrder> order();
 
     /** Emits an event, a record of the contract. */
     void emit(Event event);

@@ -101,9 +101,9 @@ public final class ContractCodec {
         List<Operation> operations = new ArrayList<>();
         for (Class<?> type : sorted(requests.stream())) {
             types.add(type);
-            // A batch holds calls that have this bound each; the size of a transaction bounds their sum.
-            boolean isBatch = id.equals(Genesis.BATCH_CONTRACT);
-            RecordType record = isBatch ? classes.record(type, true) : recordOfAtMost(type, maxBytes);
+            // A batch or a step holds calls that have this bound each; the size of a transaction bounds their sum.
+            boolean holdsCalls = id.equals(Genesis.BATCH_CONTRACT) || id.equals(Genesis.APPROVALS_CONTRACT);
+            RecordType record = holdsCalls ? classes.record(type, true) : recordOfAtMost(type, maxBytes);
             FieldType answer = classes.argument(type, kind);
             answers.put(type, codec(answer, type.getSimpleName() + "'s answer"));
             operations.add(new Operation(record, answer));

@@ -48,6 +48,9 @@ public record Genesis(
     /** The contract for several calls in one transaction. Every ledger has it, so no genesis lists it. */
     public static final ContractId BATCH_CONTRACT = new ContractId("batch");
 
+    /** The contract for approval by two. */
+    public static final ContractId APPROVALS_CONTRACT = new ContractId("approvals");
+
     /** The most nodes of a ledger with the contract {@code members}, the validators' included. */
     public static final int MAX_MEMBER_NODES = 1_000;
 

@@ -27,6 +27,7 @@ import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -292,8 +293,12 @@ public final class NodeSettings implements AutoCloseable {
     /** Begins a genesis with the engine bft, the built-in contracts, and the code of other contracts. */
     public static Genesis.Builder founding(String network, List<Contract<?>> contracts) {
         Genesis.Builder genesis = Genesis.builder(network, BftEngine.NAME, SystemRuntime.CLOCK.instant());
-        for (ContractId builtIn :
-                List.of(TokenContract.ID, AccessContract.ID, AccountsContract.ID, AttachmentsContract.ID)) {
+        for (ContractId builtIn : List.of(
+                TokenContract.ID,
+                AccessContract.ID,
+                AccountsContract.ID,
+                ApprovalsContract.ID,
+                AttachmentsContract.ID)) {
             genesis.contract(builtIn, 1);
         }
         contracts.forEach(contract -> genesis.contract(contract.ref()));

@@ -172,8 +172,16 @@ public final class BatchContract extends RecordContract {
          */
         public Answers(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, Bytes result)
                 throws MalformedException {
+            this(calls, codecs, Batch.of(calls, codecs).answers(result));
+        }
+
+        /** Reads one encoded answer for each call, as the step of an order gives them. */
+        public Answers(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, List<Bytes> encoded)
+                throws MalformedException {
+            if (encoded.size() != calls.size()) {
+                throw new MalformedException(encoded.size() + " answers to " + calls.size() + " calls");
+            }
             this.calls = List.copyOf(calls);
-            List<Bytes> encoded = Batch.of(calls, codecs).answers(result);
             for (int i = 0; i < calls.size(); i++) {
                 Call<?> call = calls.get(i);
                 answers.add(codecs.apply(call.getClass()).answer(call, encoded.get(i)));

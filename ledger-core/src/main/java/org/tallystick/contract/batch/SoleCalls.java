@@ -12,6 +12,7 @@ import org.tallystick.model.Genesis;
  *   <li>{@code batch}: there is no nesting, so one look at a batch shows all its calls.
  *   <li>{@code governance}: a proposal's id is that of its transaction, and a decision makes calls itself.
  *   <li>{@code registry}: admission takes only calls that change something, and only if they succeed.
+ *   <li>The step of an order makes calls itself.
  *   <li>A request for recovery pays in advance for the owner's objection.
  *   <li>The word of a node is charged to the node's organisation, and erasure receipts cite its transaction.
  * </ul>
@@ -42,6 +43,7 @@ final class SoleCalls {
     private static List<String> namesIn(String contract) {
         return switch (contract) {
             case "accounts" -> List.of("Recover");
+            case "approvals" -> List.of("Run");
             case "attachments" -> List.of("CheckIn", "Confirm", "AnchorLog", "Expire");
             default -> List.of();
         };

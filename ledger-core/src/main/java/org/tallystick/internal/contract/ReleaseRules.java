@@ -11,7 +11,7 @@ public final class ReleaseRules {
     private static final List<String> FROM_GENESIS = List.of("batch", "governance", "members", "registry");
 
     /** A ledger may add these later, but then they too change only with the protocol. */
-    private static final List<String> ADDED_ONCE = List.of("access", "accounts", "attachments", "token");
+    private static final List<String> ADDED_ONCE = List.of("access", "accounts", "approvals", "attachments", "token");
 
     private ReleaseRules() {}
 

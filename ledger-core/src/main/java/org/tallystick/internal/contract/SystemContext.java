@@ -39,11 +39,24 @@ public interface SystemContext extends CallContext {
     boolean isMadeForAttachment();
 
     /**
-     * Makes a call and returns its answer; for the contract {@code batch}. Adds its events, however many there are already.
+     * Makes a call and returns its answer; for {@code batch}, and within {@link #inOrder}. Adds its events, however many there are already.
      *
      * @throws ContractRevert when it reverts. Its changes are not undone, so the caller must revert as well.
      */
     Bytes callAs(AccountId sender, ContractId contract, Bytes call) throws ContractRevert;
+
+    /** Calls of other contracts, made through a context. */
+    interface Calls {
+        /** Makes them, and returns their answers. */
+        List<Bytes> make(SystemContext context) throws ContractRevert;
+    }
+
+    /**
+     * Makes the calls of one step of an order; for the contract {@code approvals}.
+     *
+     * @throws ContractRevert when they do; they leave neither changes nor events then
+     */
+    List<Bytes> inOrder(ApprovedOrder order, Calls calls) throws ContractRevert;
 
     /** How many events this call has, with those of the calls that it has made. */
     int eventCount();

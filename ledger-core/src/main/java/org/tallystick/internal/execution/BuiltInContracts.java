@@ -8,6 +8,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -25,6 +26,9 @@ public final class BuiltInContracts {
     static final AttachmentsContract ATTACHMENTS = new AttachmentsContract();
     static final BatchContract BATCH = new BatchContract();
     static final MembersContract MEMBERS = new MembersContract();
+
+    /** Apart from the next, since it calls contracts that need the brake. */
+    private static final ApprovalsContract APPROVALS = new ApprovalsContract();
 
     private static final List<RecordContract> SHARED =
             List.of(ACCESS, ACCOUNTS, ATTACHMENTS, MEMBERS, new RegistryContract(), new TokenContract());
@@ -61,6 +65,6 @@ public final class BuiltInContracts {
 
     /** Those that a ledger can list, with the governance contract that knows its engine; so all but {@code batch}. */
     public static List<RecordContract> with(GovernanceContract governance) {
-        return Stream.concat(SHARED.stream(), Stream.of(governance)).toList();
+        return Stream.concat(SHARED.stream(), Stream.of(APPROVALS, governance)).toList();
     }
 }

@@ -26,6 +26,7 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
@@ -69,6 +70,7 @@ final class ContractCallContext implements SystemContext {
     private HashedKey last; // what a contract writes it has mostly just read
     private List<AccountId> approvers = List.of();
     private boolean isMadeForAttachment;
+    private Optional<ApprovedOrder> stepOf = Optional.empty(); // present in the context that makes a step's calls
     private Throwable trouble; // which other nodes need not meet
 
     ContractCallContext(
@@ -165,13 +167,39 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
-        if (!contract.equals(BatchContract.ID) || caller.isPresent()) {
-            throw new IllegalStateException("only the contract " + BatchContract.ID + " makes calls for a sender");
+        if (stepOf.isEmpty() && (!contract.equals(BatchContract.ID) || caller.isPresent())) {
+            throw new IllegalStateException("only a batch and the step of an order make calls for a sender");
         }
         ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
         Bytes answer = inner.run(call);
         events.addAll(inner.events);
         return answer;
+    }
+
+    @Override
+    public List<Bytes> inOrder(ApprovedOrder order, Calls calls) throws ContractRevert {
+        if (!contract.equals(ApprovalsContract.ID) || caller.isPresent()) {
+            throw new IllegalStateException("only the contract " + ApprovalsContract.ID + " carries out orders");
+        }
+        StateOverlay together = new StateOverlay(state);
+        ContractCallContext step = new ContractCallContext(this, contract, together, sender, new ArrayList<>());
+        step.stepOf = Optional.of(order);
+        List<Bytes> answers = calls.make(step);
+        state.merge(together);
+        events.addAll(step.events);
+        return answers;
+    }
+
+    @Override
+    public Optional<ApprovedOrder> order() {
+        return caller.flatMap(outer -> outer.stepOf);
+    }
+
+    @Override
+    public void requireApproval() throws ContractRevert {
+        if (order().isEmpty() && !sender.equals(GovernanceContract.ACCOUNT)) {
+            throw new ContractRevert(new ApprovalsContract.NeedsApproval()).from(ApprovalsContract.ID);
+        }
     }
 
     @Override

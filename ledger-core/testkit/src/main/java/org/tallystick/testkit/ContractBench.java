@@ -18,18 +18,17 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Sha256;
@@ -42,8 +41,6 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
-import org.tallystick.model.Governance;
-import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
@@ -67,18 +64,23 @@ public final class ContractBench {
     public static final String ORGANISATION = "bench";
 
     private static final List<ContractId> ALWAYS_THERE = List.of(
-            AccessContract.ID, AccountsContract.ID, AttachmentsContract.ID, GovernanceContract.ID, TokenContract.ID);
-    private static final Duration PROPOSAL_LIFETIME = Duration.ofMinutes(10);
+            AccessContract.ID,
+            AccountsContract.ID,
+            ApprovalsContract.ID,
+            AttachmentsContract.ID,
+            GovernanceContract.ID,
+            TokenContract.ID);
 
     private final BenchContracts contracts;
     private final BenchChain chain;
     private final BenchMembers members;
     private final BenchCustody custody;
+    private final BenchAuthority authority;
     private Optional<Receipt> lastReceipt = Optional.empty();
 
     /**
-     * With four validators, one governor, and the built-in contracts {@code access}, {@code accounts}, {@code attachments},
-     * {@code governance} and {@code token}. Every account exists and can send, until {@link #admit} is used or a
+     * With four validators, one governor, and the built-in contracts {@code access}, {@code accounts}, {@code approvals},
+     * {@code attachments}, {@code governance} and {@code token}. Every account exists and can send, until {@link #admit} is used or a
      * {@link MembersContract} is given.
      *
      * @throws IllegalArgumentException with all findings, if a node would refuse the code of a contract
@@ -104,6 +106,7 @@ public final class ContractBench {
         this.chain = new BenchChain(chainId, genesis.config(), contracts, given.isEmpty());
         this.members = new BenchMembers(this, chain, contracts, genesis);
         this.custody = new BenchCustody(this, chain, members);
+        this.authority = new BenchAuthority(this, chain, contracts, members);
         if (given.isPresent()) {
             chain.write(GenesisState.changes(genesis));
             for (ContractRef listed : genesis.contracts()) {
@@ -322,27 +325,28 @@ public final class ContractBench {
      * @throws ContractRevert with the reason of the call that reverts
      */
     public void decide(Call<?>... calls) throws ContractRevert {
-        Governance governance = chain.config()
-                .governance()
-                .orElseThrow(() -> new IllegalStateException("the genesis has no governors"));
-        List<EncodedCall> encoded = new ArrayList<>();
-        for (Call<?> call : calls) {
-            ContractCodec codec = contracts.codecOf(call.getClass());
-            encoded.add(new EncodedCall(codec.id().name(), codec.encode(call)));
+        authority.decide(List.of(calls));
+    }
+
+    /**
+     * Makes a call as an office, in an order that two made-up persons sign. Only its step takes time. Give roles to
+     * {@code office.account()} with {@link #grant}; on a ledger with members, {@link #admit} it first.
+     *
+     * @throws ContractRevert with the reason for which the step fails
+     */
+    public <R> R order(ApprovalsContract.Office office, Call<R> call) throws ContractRevert {
+        return orderAll(office, call).of(call);
+    }
+
+    /** The same for several calls in one step, all or none. */
+    public BatchContract.Answers orderAll(ApprovalsContract.Office office, Call<?>... calls) throws ContractRevert {
+        ApprovalsContract.StepResult result = authority.order(office, List.of(calls));
+        if (result.failure().isPresent()) {
+            ApprovalsContract.StepFailure failure = result.failure().get();
+            throw typed(failure.reverted(), new ContractRevert(failure.code(), failure.code()))
+                    .inCall(failure.call());
         }
-        Duration delay = Duration.ofMillis(governance.delayMs());
-        Proposal proposal =
-                Proposal.of(chain.config().epoch(), now().plus(delay).plus(PROPOSAL_LIFETIME), encoded);
-        AccountId proposer = governance.governors().get(0).account();
-        Hash id = call(proposer, new GovernanceContract.Propose(proposal));
-        for (Governor governor : governance.governors().subList(1, governance.threshold())) {
-            call(governor.account(), new GovernanceContract.Approve(proposer, id));
-        }
-        if (!events().contains(new GovernanceContract.Executed(id))) {
-            // A proposal whose call reverts is only postponed; Execute passes the reason on.
-            advance(delay);
-            call(proposer, new GovernanceContract.Execute(proposer, id));
-        }
+        return decoded(() -> new BatchContract.Answers(List.of(calls), contracts::codecOf, result.answers()));
     }
 
     private Bytes call(AccountId sender, ContractId contract, Bytes call) throws ContractRevert {

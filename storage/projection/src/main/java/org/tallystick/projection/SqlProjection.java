@@ -30,6 +30,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
@@ -154,6 +155,7 @@ public final class SqlProjection implements Projection {
         Stream<Contract<?>> builtIn = Stream.of(
                 new AccessContract(),
                 new AccountsContract(),
+                new ApprovalsContract(),
                 new AttachmentsContract(),
                 new GovernanceContract(),
                 new MembersContract(),

@@ -1,0 +1,113 @@
+package org.tallystick.contract.approvals;
+
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract.AlreadyEnrolled;
+import org.tallystick.contract.approvals.ApprovalsContract.Approve;
+import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrolled;
+import org.tallystick.contract.approvals.ApprovalsContract.EnrolledAs;
+import org.tallystick.contract.approvals.ApprovalsContract.Enrolment;
+import org.tallystick.contract.approvals.ApprovalsContract.NotAsPrepared;
+import org.tallystick.contract.approvals.ApprovalsContract.NotEnrolled;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.approvals.ApprovalsContract.OpenTooLong;
+import org.tallystick.contract.approvals.ApprovalsContract.Order;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderApproved;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderExpired;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderPrepared;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderRejected;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderState;
+import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
+import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Reject;
+import org.tallystick.contract.approvals.ApprovalsContract.SamePerson;
+import org.tallystick.contract.approvals.ApprovalsContract.Signatory;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/**
+ * Who counts as a person, and which persons prepare, approve and reject an order.
+ *
+ * <p>A role is checked when its holder's statement arrives, and never again: the key of a browser loses its role at sign-out,
+ * and what it has signed must outlast that.
+ */
+record SigningRules(OrderBook book, StateMap<Enrolment, EnrolledAs> enrolments, StateMap<AccountId, Office> offices) {
+    void enrol(Enrol call, CallContext context) throws ContractRevert {
+        context.requireRole(ApprovalsContract.REGISTRAR, call.scope(), Amount.ZERO);
+        Enrolment key = new Enrolment(call.scope(), call.account());
+        Optional<Hash> known = enrolments.get(context, key).map(EnrolledAs::person);
+        if (known.isEmpty()) {
+            enrolments.put(context, key, new EnrolledAs(call.person(), context.sender(), context.timestamp()));
+            context.emit(new Enrolled(call.scope(), call.account(), call.person()));
+        } else if (!known.get().equals(call.person())) {
+            throw new ContractRevert(new AlreadyEnrolled(call.account()));
+        }
+    }
+
+    Hash prepare(Prepare call, CallContext context) throws ContractRevert {
+        PrepareOrder prepared = context.accept(call.signed());
+        Office office = prepared.office();
+        Signatory preparer = signatory(context, call.signed().signer(), office.role(), office.scope());
+        if (!context.timestamp().isBefore(prepared.expiresAt())) {
+            throw new ContractRevert(new OrderExpired(prepared.expiresAt()));
+        }
+        if (prepared.expiresAt().isAfter(context.timestamp().plus(ApprovalsContract.MAX_OPEN))) {
+            throw new ContractRevert(new OpenTooLong());
+        }
+        Hash id = prepared.id(context.chainId(), preparer.account());
+        book.add(context, id, prepared, preparer);
+        if (offices.get(context, office.account()).isEmpty()) {
+            offices.put(context, office.account(), office);
+        }
+        context.emit(new OrderPrepared(id, office, prepared.kind(), preparer.person()));
+        return id;
+    }
+
+    void approve(Approve call, CallContext context) throws ContractRevert {
+        ApproveOrder approval = context.accept(call.signed());
+        Order order = book.require(context, approval.order(), OrderState.PREPARED);
+        Office office = order.office();
+        if (!approval.office().equals(office) || !approval.hash().equals(order.hash())) {
+            throw new ContractRevert(new NotAsPrepared());
+        }
+        Signatory approver = signatory(context, call.signed().signer(), office.approverRole(), office.scope());
+        if (approver.person().equals(order.preparer().person())) {
+            throw new ContractRevert(new SamePerson());
+        }
+        book.approve(context, approval.order(), order, approver);
+        context.emit(new OrderApproved(approval.order(), approver.person()));
+    }
+
+    void reject(Reject call, CallContext context) throws ContractRevert {
+        Hash id = context.accept(call.signed()).order();
+        Order order = book.require(context, id, OrderState.PREPARED, OrderState.APPROVED);
+        Signatory rejecter = holderOfEitherRole(context, call.signed().signer(), order.office());
+        book.reject(context, id, order, rejecter);
+        context.emit(new OrderRejected(id, rejecter.person()));
+    }
+
+    private Signatory holderOfEitherRole(CallContext context, AccountId account, Office office) throws ContractRevert {
+        try {
+            return signatory(context, account, office.role(), office.scope());
+        } catch (ContractRevert noPreparer) {
+            return signatory(context, account, office.approverRole(), office.scope());
+        }
+    }
+
+    /** Only the enrolment in exactly this scope counts: pseudonyms of two scopes cannot be compared. */
+    private Signatory signatory(CallContext context, AccountId account, String role, String scope)
+            throws ContractRevert {
+        context.query(new AccessContract.RequireRole(account, role, scope, Amount.ZERO, context.timestamp()));
+        Hash person = enrolments
+                .get(context, new Enrolment(scope, account))
+                .map(EnrolledAs::person)
+                .orElseThrow(() -> new ContractRevert(new NotEnrolled(scope, account)));
+        return new Signatory(account, person, context.timestamp());
+    }
+}

@@ -1,0 +1,142 @@
+package org.tallystick.contract.approvals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.CallContext.ApprovedOrder;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract.NeedsOwnTransaction;
+import org.tallystick.contract.approvals.ApprovalsContract.NotAsPrepared;
+import org.tallystick.contract.approvals.ApprovalsContract.NotNextStep;
+import org.tallystick.contract.approvals.ApprovalsContract.OfficeNotAdmitted;
+import org.tallystick.contract.approvals.ApprovalsContract.Order;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderState;
+import org.tallystick.contract.approvals.ApprovalsContract.Progress;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.approvals.ApprovalsContract.StepDone;
+import org.tallystick.contract.approvals.ApprovalsContract.StepFailed;
+import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
+import org.tallystick.contract.approvals.ApprovalsContract.StepOfOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
+import org.tallystick.contract.approvals.ApprovalsContract.StepTooLarge;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.batch.BatchContract.Part;
+import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Receipt;
+
+/**
+ * Runs the steps of approved orders.
+ *
+ * <p>A step is used up only when it takes effect or a contract reverts it. What the runner can bring about (too low a resource
+ * limit, an empty quota) or wait for (a stop) ends the whole transaction instead, so the step stays due.
+ */
+record StepRules(OrderBook book, StateMap<StepOfOrder, StepFailure> failures) {
+    /** Leaves room in a receipt for the lengths of 32 answers, and for the rest of a {@link StepResult}. */
+    private static final int MAX_ANSWER_BYTES = 4_000;
+
+    StepResult run(Run run, CallContext context) throws ContractRevert {
+        SystemContext system = (SystemContext) context;
+        // The called contracts would see the transaction's attachments, which nobody has approved.
+        if (!system.isOutermost() || !context.attachments().isEmpty()) {
+            throw new ContractRevert(new NeedsOwnTransaction());
+        }
+        Order order = book.require(context, run.order(), OrderState.APPROVED);
+        int left = requireNext(run, order);
+        AccountId office = order.office().account();
+        requireAdmitted(system, office);
+
+        ApprovedOrder approved = new ApprovedOrder(
+                run.order(),
+                order.preparer().person(),
+                order.approver().orElseThrow().person());
+        StepResult result = attempt(system, approved, office, run.step());
+        book.advance(context, run, order, result.failure().isPresent());
+        if (result.failure().isPresent()) {
+            failures.put(
+                    context,
+                    new StepOfOrder(run.order(), run.index()),
+                    result.failure().get());
+            context.emit(new StepFailed(
+                    run.order(), run.index(), left, result.failure().get()));
+        } else {
+            context.emit(new StepDone(run.order(), run.index(), left));
+        }
+        return result;
+    }
+
+    /** Reverts unless this is the step that is due, byte for byte. Returns how many follow it. */
+    private static int requireNext(Run run, Order order) throws ContractRevert {
+        Progress progress = order.progress();
+        if (run.index() != progress.next()) {
+            throw new ContractRevert(new NotNextStep(progress.next()));
+        }
+        int left = order.steps() - progress.next() - 1;
+        if (!OrderHashes.link(run.step(), left, run.rest()).equals(progress.rest())) {
+            throw new ContractRevert(new NotAsPrepared());
+        }
+        return left;
+    }
+
+    private static void requireAdmitted(SystemContext context, AccountId office) throws ContractRevert {
+        if (context.hasCall(Genesis.MEMBERS_CONTRACT.name(), "")
+                && context.membership(office).organisation().isEmpty()) {
+            throw new ContractRevert(new OfficeNotAdmitted(office));
+        }
+    }
+
+    private static StepResult attempt(SystemContext system, ApprovedOrder order, AccountId office, Step step)
+            throws ContractRevert {
+        try {
+            return new StepResult(system.inOrder(order, inner -> callAll(inner, office, step)), Optional.empty());
+        } catch (ContractRevert revert) {
+            if (isStop(revert)) {
+                throw revert;
+            }
+            ContractId contract = revert.contract().orElse(ApprovalsContract.ID);
+            StepFailure failure =
+                    new StepFailure(revert.call().orElseThrow(), contract.name(), revert.code(), revert.values());
+            return new StepResult(List.of(), Optional.of(failure));
+        }
+    }
+
+    private static boolean isStop(ContractRevert revert) {
+        return revert.contract().equals(Optional.of(AccessContract.ID))
+                && revert.code().equals(AccessContract.Stopped.class.getSimpleName());
+    }
+
+    private static List<Bytes> callAll(SystemContext context, AccountId office, Step step) throws ContractRevert {
+        List<Bytes> answers = new ArrayList<>();
+        int answerBytes = 0;
+        for (Part part : step.calls()) {
+            int place = answers.size();
+            try {
+                if (place > 0
+                        && isOfMembers(step.calls().get(place - 1))
+                        && context.membership(office).organisation().isEmpty()) {
+                    throw new ContractRevert(new BatchContract.SenderRemoved()).from(BatchContract.ID);
+                }
+                Bytes answer = context.callAs(office, new ContractId(part.contract()), part.call());
+                answerBytes += answer.size();
+                if (answerBytes > MAX_ANSWER_BYTES || context.eventCount() >= Receipt.MAX_EVENTS) {
+                    throw new ContractRevert(new StepTooLarge()); // the step's own event needs room too
+                }
+                answers.add(answer);
+            } catch (ContractRevert revert) {
+                throw revert.inCall(place);
+            }
+        }
+        return answers;
+    }
+
+    private static boolean isOfMembers(Part call) {
+        return call.contract().equals(Genesis.MEMBERS_CONTRACT.name());
+    }
+}
