@@ -15,6 +15,7 @@ import java.lang.annotation.Target;
  *       the sender. A nested record or a signed statement is shown by its own sentence.
  *   <li>{@code Pay.amount} or {@code Status.OPEN}: the word for one field, or for a value of an enum.
  *   <li>{@code amount}: the word for every field, table and unit of that name, and the title of a record {@code Amount}.
+ *   <li>{@code admitted.true}: what a sentence says for a value of the boolean fields of that name.
  * </ul>
  */
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})

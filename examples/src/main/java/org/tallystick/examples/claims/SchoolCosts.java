@@ -6,6 +6,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contract.Unit;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
@@ -16,13 +17,31 @@ public final class SchoolCosts extends RecordContract {
     public record Bill(String child, String iban, Blob scan) {}
 
     /** Answers with the bill's commitment. */
-    public record Claim(Attachment<Bill> bill, Amount amount) implements Call<Hash> {}
+    public record Claim(Attachment<Bill> bill, @Unit("EUR/100") Amount amount) implements Call<Hash> {}
+
+    private static final String ENGLISH = """
+            Claim = Claim {amount} for a bill.
+            iban = IBAN
+            """;
+
+    private static final String DUTCH = """
+            Claim = Declareer {amount} voor een rekening.
+            claim = declareren
+            claims = declaraties
+            bill = rekening
+            amount = bedrag
+            child = kind
+            iban = IBAN
+            scan = scan
+            """;
 
     private final StateMap<Hash, Amount> claims = lookup("claims", Hash.class, Amount.class);
 
     /** Has no settings. */
     public SchoolCosts() {
         super("school-costs", 1);
+        labels("en", ENGLISH);
+        labels("nl", DUTCH);
         call(Claim.class, (claim, context) -> {
             claims.put(context, claim.bill().commitment(), claim.amount());
             return claim.bill().commitment();

@@ -33,12 +33,33 @@ public final class Guestbook extends RecordContract {
     /** An entry. */
     public record Entry(AccountId author, String text) {}
 
+    private static final String ENGLISH = """
+            Write = Write {text} in the guest book.
+            Written = {author} wrote entry {number}.
+            Read = Read entries
+            """;
+
+    private static final String DUTCH = """
+            Write = Schrijf {text} in het gastenboek.
+            Written = {author} schreef bericht {number}.
+            Read = Berichten lezen
+            write = schrijven
+            written = geschreven
+            entries = berichten
+            text = tekst
+            after = na nummer
+            number = nummer
+            author = schrijver
+            """;
+
     private final StateMap<Long, Entry> entries = table("entries", Long.class, Entry.class);
     private final StateMap.Index<Long, Entry> byAuthor = index(entries, "value.author");
 
     /** The rule for each call and query. */
     public Guestbook() {
         super("guestbook", 1);
+        labels("en", ENGLISH);
+        labels("nl", DUTCH);
         call(Write.class, this::write);
         query(
                 Read.class,

@@ -70,6 +70,51 @@ public final class Voucher extends RecordContract {
     /** A holder or shop in the scheme of an issuer. */
     public record Member(AccountId issuer, AccountId account) {}
 
+    private static final String ENGLISH = """
+            Open = Keep the scheme open until {until}.
+            Admit = Admit the shop {shop}.
+            Issue = Give {holder} a budget of {amount}.
+            Pay = Pay {payment}.
+            Collect = Collect from {consent.signer}: {consent}.
+            Consent = {payment}
+            Payment = {amount} to {shop} in the scheme of {issuer}
+            Paid = {holder} paid {payment}.
+            BudgetOf = Budget of a holder
+            EarnedBy = Earnings of a shop
+            """;
+
+    private static final String DUTCH = """
+            Open = Houd de regeling open tot {until}.
+            Admit = Laat de winkel {shop} toe.
+            Issue = Geef {holder} een budget van {amount}.
+            Pay = Betaal {payment}.
+            Collect = Schrijf af bij {consent.signer}: {consent}.
+            Consent = {payment}
+            Payment = {amount} aan {shop} in de regeling van {issuer}
+            Paid = {holder} betaalde {payment}.
+            BudgetOf = Budget van een houder
+            EarnedBy = Omzet van een winkel
+            open = regeling openen
+            admit = winkel toelaten
+            issue = budget geven
+            pay = betalen
+            collect = innen
+            paid = betaald
+            ends = einddata
+            budgets = budgetten
+            shops = winkels
+            until = tot
+            shop = winkel
+            holder = houder
+            issuer = uitgever
+            account = account
+            amount = bedrag
+            payment = betaling
+            consent = toestemming
+            number = nummer
+            validUntil = geldig tot
+            """;
+
     private final StateMap<AccountId, Instant> ends = table("ends", AccountId.class, Instant.class);
     private final StateMap<Member, Amount> budgets = table("budgets", Member.class, Amount.class);
     private final StateMap<Member, Amount> shops = table("shops", Member.class, Amount.class);
@@ -77,6 +122,8 @@ public final class Voucher extends RecordContract {
     /** The rule for each call and query. */
     public Voucher() {
         super("voucher", 1);
+        labels("en", ENGLISH);
+        labels("nl", DUTCH);
         act(Open.class, (open, context) -> ends.put(context, context.sender(), open.until()));
         act(Admit.class, (admit, context) -> {
             Member shop = new Member(context.sender(), admit.shop());

@@ -292,6 +292,8 @@ public final class AccessContract extends RecordContract {
     /** Makes the contract. An instance keeps no state, and is safe for use by several threads. */
     public AccessContract() {
         super(ID.name(), VERSION);
+        labels("en", AccessLabels.ENGLISH);
+        labels("nl", AccessLabels.DUTCH);
         act(Grant.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), false));
         act(GrantToGuest.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), true));
         act(Revoke.class, (revoke, context) -> {

@@ -145,6 +145,8 @@ public final class AccountsContract extends RecordContract {
     /** Without state of its own. */
     public AccountsContract() {
         super(ID.name(), VERSION);
+        labels("en", AccountsLabels.ENGLISH);
+        labels("nl", AccountsLabels.DUTCH);
         act(ChangeKeys.class, (change, context) -> setKeys(context, context.sender(), change.keys()));
         act(
                 PublishEncryptionKey.class,

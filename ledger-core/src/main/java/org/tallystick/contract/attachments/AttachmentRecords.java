@@ -36,6 +36,8 @@ public abstract class AttachmentRecords extends RecordContract {
 
     AttachmentRecords() {
         super("attachments", 1);
+        labels("en", AttachmentsLabels.ENGLISH);
+        labels("nl", AttachmentsLabels.DUTCH);
     }
 
     /**

@@ -220,6 +220,8 @@ public final class BatchContract extends RecordContract {
     /** Has no settings. */
     public BatchContract() {
         super(ID.name(), 1);
+        labels("en", BatchLabels.ENGLISH);
+        labels("nl", BatchLabels.DUTCH);
         call(Batch.class, BatchContract::runAll);
         act(RunDue.class, BatchContract::runDue);
     }

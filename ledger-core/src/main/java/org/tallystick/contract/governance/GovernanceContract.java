@@ -204,6 +204,8 @@ public final class GovernanceContract extends RecordContract {
      */
     public GovernanceContract(Consumer<LedgerConfig> requirement) {
         super(ID.name(), VERSION);
+        labels("en", GovernanceLabels.ENGLISH);
+        labels("nl", GovernanceLabels.DUTCH);
         this.requirement = Objects.requireNonNull(requirement, "requirement");
         call(Propose.class, this::propose);
         act(Approve.class, this::approve);

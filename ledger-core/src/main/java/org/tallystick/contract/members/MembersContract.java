@@ -179,6 +179,8 @@ public final class MembersContract extends QuotaRecords {
     /** Without state of its own. */
     public MembersContract() {
         super(ID.name(), VERSION);
+        labels("en", MembersLabels.ENGLISH);
+        labels("nl", MembersLabels.DUTCH);
         act(AdmitOrganisation.class, this::admitOrganisation);
         act(RemoveOrganisation.class, this::removeOrganisation);
         act(AdmitNode.class, this::admitNode);

@@ -310,6 +310,8 @@ public final class RegistryContract extends RecordContract {
     /** Without state of its own. */
     public RegistryContract() {
         super(ID.name(), VERSION);
+        labels("en", RegistryLabels.ENGLISH);
+        labels("nl", RegistryLabels.DUTCH);
         act(UploadPart.class, this::upload);
         act(RemoveUpload.class, this::removeUpload);
         act(Release.class, this::release);

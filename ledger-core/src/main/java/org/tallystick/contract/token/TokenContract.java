@@ -109,6 +109,8 @@ public final class TokenContract extends RecordContract {
     /** Without state of its own. */
     public TokenContract() {
         super(ID.name(), VERSION);
+        labels("en", TokenLabels.ENGLISH);
+        labels("nl", TokenLabels.DUTCH);
         call(Issue.class, this::issue);
         act(Transfer.class, this::transfer);
         query(

@@ -59,6 +59,8 @@ public record Sentences(ContractSchema schema, String language) {
         FieldType type = declared instanceof FieldType.Maybe maybe ? maybe.of() : declared;
         if (type instanceof FieldType.Choice choice) {
             return schema.label(choice.name() + "." + value, language).orElse(value.toString());
+        } else if (value instanceof Boolean) {
+            return schema.label(found.field().name() + "." + value, language).orElse(value.toString());
         } else if (value instanceof RecordValue nested) {
             return of(statementIn(nested).orElse(nested), nesting + 1);
         }

@@ -69,6 +69,9 @@ final class LabelFaults {
         for (RecordType.Field field : record.fields()) {
             requireWord(field.name(), name + "." + field.name());
             field.unit().ifPresent(this::checkUnit);
+            if (field.type() == FieldType.Basic.BOOLEAN) {
+                knownPaths.addAll(List.of(field.name() + ".true", field.name() + ".false"));
+            }
         }
     }
 

@@ -1,0 +1,109 @@
+package org.tallystick.examples.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.testkit.Wording;
+
+/** Every contract that is shipped can be read in English and Dutch. It finds them in the sources, so none is missed. */
+class ShippedWordingTest {
+    private static final Path ROOT = Path.of("..");
+    private static final Pattern CONTRACT = Pattern.compile(
+            "(?ms)^package ([\\w.]+);.*?^(?:public )?(?:final )?class (\\w+)\\s+extends \\w*(?:RecordContract|Records)\\b");
+
+    /** Amounts that count what users define: an asset, which their sentences name, or the limit of any role. */
+    private static final Map<String, Set<String>> WITHOUT_UNIT = Map.of(
+            "access",
+            Set.of("Terms.upTo", "MissingRole.amount", "RequireRole.amount"),
+            "token",
+            Set.of(
+                    "Issue.amount",
+                    "Issued.amount",
+                    "Issued.supply",
+                    "Transfer.amount",
+                    "Transferred.amount",
+                    "Asset.supply",
+                    "BalanceOf",
+                    "balances"));
+
+    /** Being rewritten. */
+    private static final Set<String> NOT_YET = Set.of("Entitlement", "Casework");
+
+    private record Shipped(Path source, String packageName, String name) {}
+
+    @TestFactory
+    Stream<DynamicTest> everyShippedContractHasItsWordsAndUnits() throws IOException {
+        List<Shipped> all = shipped();
+        assertThat(all).extracting(Shipped::name).contains("Guestbook", "TokenContract", "MembersContract");
+        return all.stream()
+                .filter(contract -> !NOT_YET.contains(contract.name()))
+                .map(contract -> DynamicTest.dynamicTest(contract.name(), () -> check(contract)));
+    }
+
+    private static void check(Shipped shipped) throws IOException, ReflectiveOperationException {
+        Class<?> type;
+        try {
+            type = Class.forName(shipped.packageName() + "." + shipped.name());
+        } catch (ClassNotFoundException e) {
+            requireCheckInOwnModule(shipped);
+            return;
+        }
+        RecordContract contract = (RecordContract) type.getConstructor().newInstance();
+        Wording.check(contract, WITHOUT_UNIT.getOrDefault(contract.id().name(), Set.of()), "en", "nl");
+    }
+
+    /** An application is built after this module, so one of its own tests has to make the check. */
+    private static void requireCheckInOwnModule(Shipped shipped) throws IOException {
+        Path tests = Path.of(shipped.source().toString().replaceFirst("src.main.*", ""), "src", "test");
+        Pattern call = Pattern.compile("Wording\\.check\\(\\s*new " + shipped.name() + "\\([^;]*\"en\",\\s*\"nl\"\\)");
+        boolean isChecked = false;
+        for (Path test : javaFiles(tests)) {
+            isChecked |= call.matcher(Files.readString(test)).find();
+        }
+        assertThat(isChecked)
+                .as("a test in %s calls Wording.check(new %s(), \"en\", \"nl\")", tests, shipped.name())
+                .isTrue();
+    }
+
+    private static List<Shipped> shipped() throws IOException {
+        List<Shipped> found = new ArrayList<>();
+        for (Path folder : sourceFolders()) {
+            for (Path source : javaFiles(folder)) {
+                Matcher declaration = CONTRACT.matcher(Files.readString(source));
+                if (declaration.find()) {
+                    found.add(new Shipped(source, declaration.group(1), declaration.group(2)));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static List<Path> sourceFolders() throws IOException {
+        Stream<Path> libraries = Stream.of("ledger-core", "ledger-core/contracts", "p2p/application", "examples")
+                .map(ROOT::resolve);
+        try (Stream<Path> applications = Files.list(ROOT.resolve("examples"))) {
+            return Stream.concat(libraries, applications)
+                    .map(module -> module.resolve("src/main/java"))
+                    .filter(Files::isDirectory)
+                    .toList();
+        }
+    }
+
+    private static List<Path> javaFiles(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().endsWith(".java")).toList();
+        }
+    }
+}
