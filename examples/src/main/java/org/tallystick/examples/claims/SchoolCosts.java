@@ -17,7 +17,8 @@ public final class SchoolCosts extends RecordContract {
     public record Bill(String child, String iban, Blob scan) {}
 
     /** Answers with the bill's commitment. */
-    public record Claim(Attachment<Bill> bill, @Unit("EUR/100") Amount amount) implements Call<Hash> {}
+    public record Claim(
+            Attachment<Bill> bill, @Unit("EUR/100") Amount amount) implements Call<Hash> {}
 
     private static final String ENGLISH = """
             Claim = Claim {amount} for a bill.

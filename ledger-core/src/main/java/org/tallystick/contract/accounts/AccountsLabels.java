@@ -10,6 +10,7 @@ final class AccountsLabels {
             Recover = Ask to give {account} the keys {keys.keys}, of which {keys.threshold} must sign. Delegates: \
             {keys.delegates}.
             StopRecovery = Stop the recovery of this account.
+            RecoveryRequested = {delegate} asked to recover {account}. Its owner can stop that until {until}.
             RecoveryStopped = The recovery of {account} was stopped.
 
             complete = complete a recovery
@@ -33,6 +34,7 @@ final class AccountsLabels {
             Recover = Vraag voor {account} de sleutels {keys.keys}, waarvan er {keys.threshold} moeten tekenen. \
             Gevolmachtigden: {keys.delegates}.
             StopRecovery = Stop het herstel van dit account.
+            RecoveryRequested = {delegate} vroeg om herstel van {account}. De eigenaar kan dat stoppen tot {until}.
             RecoveryStopped = Het herstel van {account} is gestopt.
 
             account = account

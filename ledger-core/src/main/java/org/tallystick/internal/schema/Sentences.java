@@ -2,6 +2,7 @@ package org.tallystick.internal.schema;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.model.Amount;
@@ -20,8 +21,8 @@ public record Sentences(ContractSchema schema, String language) {
     /** A path in braces, as group 2. Group 1 is the quotation mark that a label may have on both sides of it. */
     private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
 
-    /** A label can name one nested record many times, at each depth; so only one level gets sentences. */
-    private static final int MAX_NESTING = 1;
+    /** A label can name one nested record many times, at each depth; so the sentences in one line are counted. */
+    private static final int MAX_SENTENCES = 32;
 
     /** The paths in the braces of a label. */
     public static List<String> placeholders(String label) {
@@ -30,31 +31,33 @@ public record Sentences(ContractSchema schema, String language) {
 
     /** One line that is safe to print. */
     public String of(RecordValue record) {
-        return of(record, 0);
+        return of(record, new AtomicInteger());
     }
 
-    private String of(RecordValue record, int nesting) {
+    private String of(RecordValue record, AtomicInteger used) {
         Optional<String> label = schema.label(record.type().name(), language);
-        if (label.isEmpty() || nesting > MAX_NESTING) {
+        if (used.incrementAndGet() > MAX_SENTENCES) {
+            return "…";
+        } else if (label.isEmpty()) {
             return RecordValue.show(record, language);
         }
         return SafeText.line(PLACEHOLDER.matcher(label.get()).replaceAll(placeholder -> {
-            String text = at(record, placeholder.group(2), nesting);
+            String text = at(record, placeholder.group(2), used);
             String quote = text.startsWith("\"") ? "" : placeholder.group(1); // a quoted text gets no second pair
             return Matcher.quoteReplacement(quote + text + quote);
         }));
     }
 
-    private String at(RecordValue record, String path, int nesting) {
+    private String at(RecordValue record, String path, AtomicInteger used) {
         if (FieldPath.field(record.type(), path).isEmpty()) {
             return "{" + path + "}";
         }
         return FieldPath.find(record, path)
-                .flatMap(found -> found.value().map(value -> show(found, value, nesting)))
+                .flatMap(found -> found.value().map(value -> show(found, value, used)))
                 .orElse("-");
     }
 
-    private String show(FieldPath.Found found, Object value, int nesting) {
+    private String show(FieldPath.Found found, Object value, AtomicInteger used) {
         FieldType declared = found.field().type();
         FieldType type = declared instanceof FieldType.Maybe maybe ? maybe.of() : declared;
         if (type instanceof FieldType.Choice choice) {
@@ -62,7 +65,7 @@ public record Sentences(ContractSchema schema, String language) {
         } else if (value instanceof Boolean) {
             return schema.label(found.field().name() + "." + value, language).orElse(value.toString());
         } else if (value instanceof RecordValue nested) {
-            return of(statementIn(nested).orElse(nested), nesting + 1);
+            return of(statementIn(nested).orElse(nested), used);
         }
         return found.field()
                 .unit()

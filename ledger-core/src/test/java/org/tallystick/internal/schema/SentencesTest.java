@@ -20,7 +20,10 @@ class SentencesTest {
             List.of(
                     field("measure", new FieldType.Choice("Measure", List.of("MONEY", "USES", "NEW"))),
                     new RecordType.Field(
-                            "amount", FieldType.Basic.AMOUNT, false, Optional.of("measure: MONEY=EUR/100, USES=uses"))));
+                            "amount",
+                            FieldType.Basic.AMOUNT,
+                            false,
+                            Optional.of("measure: MONEY=EUR/100, USES=uses"))));
     private static final RecordType SIGNED = new RecordType("Signed<Price>", List.of(field("statement", PRICE)));
     private static final RecordType PAY = new RecordType(
             "Pay", List.of(field("signed", new FieldType.Maybe(SIGNED)), field("late", FieldType.Basic.BOOLEAN)));
@@ -42,6 +45,13 @@ class SentencesTest {
                 .isEqualTo("voor 0,05 EUR, te laat");
         assertThat(say("Pay = {signed.statement.amount}", new RecordValue(PAY, List.of(Optional.empty(), true))))
                 .isEqualTo("-");
+    }
+
+    @Test
+    void aLabelCannotMultiplyNestedSentencesWithoutBound() {
+        RecordValue signed = new RecordValue(SIGNED, List.of(price("USES", 1)));
+        RecordValue pay = new RecordValue(PAY, List.of(Optional.of(signed), true));
+        assertThat(say("Price = x\nPay = " + "{signed}".repeat(33), pay)).isEqualTo("x".repeat(31) + "……");
     }
 
     private static RecordType.Field field(String name, FieldType type) {
