@@ -35,6 +35,7 @@ public final class PageFiles {
             "/js/client/claims.js",
             "/js/client/client.js",
             "/js/client/connection.js",
+            "/js/client/ed25519.js",
             "/js/client/errors.js",
             "/js/client/finality.js",
             "/js/client/genesis.js",

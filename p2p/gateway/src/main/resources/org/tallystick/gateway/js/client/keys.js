@@ -1,5 +1,7 @@
-// Ed25519 keys on Web Crypto, their place in a browser's database, and the ids of accounts.
+// Ed25519 keys, their place in a browser's database, and the ids of accounts.
+// Web Crypto holds a key where it can. Elsewhere a key is portable: its secret is bytes, with which ed25519.js signs.
 import { ED25519, KEY_PREFIX, fromHex, join, sha256, sizedText, tag, toHex } from './bytes.js';
+import { publicKeyOfSeed, signWithSeed, verifySignature } from './ed25519.js';
 import { LedgerError, check } from './errors.js';
 import { bindMethods } from './objects.js';
 
@@ -7,10 +9,17 @@ import { bindMethods } from './objects.js';
 
 /**
  * The data of a Key, which is all that structuredClone, postMessage and IndexedDB keep of it.
- * @typedef {{secret: CryptoKey, publicKey: string, account: string}} KeyData
+ * @typedef {{secret: CryptoKey | ArrayBuffer, publicKey: string, account: string}} KeyData
+ */
+
+/**
+ * @typedef {object} KeyOptions
+ * @property {boolean} [portable] keeps the secret out of Web Crypto, for a browser that cannot store a CryptoKey.
+ *   Any script of the same origin can read the secret of a portable key.
  */
 
 const ALGORITHM = 'Ed25519';
+const SEED_SIZE = 32;
 
 /** What stands before the 32 secret bytes in the PKCS #8 form of an Ed25519 key (RFC 8410). */
 const PKCS8_HEADER = '302e020100300506032b657004220420';
@@ -62,8 +71,34 @@ function inKeyStore(makeRequest) {
   });
 }
 
+/** Whether Web Crypto makes Ed25519 keys that can be cloned, as storing them demands. Firefox before 136 cannot. */
+async function hasNativeKeys() {
+  try {
+    const { privateKey } = await crypto.subtle.generateKey(ALGORITHM, false, ['sign', 'verify']);
+    return structuredClone(privateKey).type === 'private';
+  } catch {
+    return false;
+  }
+}
+
 /**
- * @param {CryptoKey} secret
+ * The bytes of a portable key are an ArrayBuffer, because JSON shows nothing of one.
+ * @param {KeyData['secret'] | undefined} secret
+ * @returns {secret is ArrayBuffer}
+ */
+function isSeed(secret) {
+  return /** @type {ArrayBuffer | undefined} */ (secret)?.byteLength === SEED_SIZE;
+}
+
+/** @param {Uint8Array} pkcs8 */
+async function portableKeyOf(pkcs8) {
+  check(toHex(pkcs8.subarray(0, -SEED_SIZE)) === PKCS8_HEADER, 'expected the PKCS #8 form of an Ed25519 key');
+  const seed = pkcs8.slice(-SEED_SIZE);
+  return keyOf(seed.buffer, await publicKeyOfSeed(seed));
+}
+
+/**
+ * @param {KeyData['secret']} secret
  * @param {Uint8Array} publicBytes
  */
 async function keyOf(secret, publicBytes) {
@@ -75,7 +110,7 @@ async function keyOf(secret, publicBytes) {
 export class Key {
   /** @param {KeyData} data */
   constructor({ secret, publicKey, account }) {
-    /** The private key, which Web Crypto holds. */
+    /** The private key, which Web Crypto holds; or the 32 bytes of a portable key. */
     this.secret = secret;
     /** As `ed25519:HEX`. */
     this.publicKey = publicKey;
@@ -92,7 +127,7 @@ export class Key {
    */
   static from(clone) {
     check(
-      clone.secret?.type === 'private',
+      isSeed(clone.secret) || clone.secret?.type === 'private',
       'expected a Key or its structured clone; JSON cannot hold a key',
       'BAD_KEY',
     );
@@ -101,25 +136,32 @@ export class Key {
 
   /**
    * A new key.
-   * @param {{exportable?: boolean}} [options] only an exportable key can be written with `toPem`
+   * @param {KeyOptions & {exportable?: boolean}} [options] only an exportable or portable key can be written with `toPem`
    * @returns {Promise<Key>}
    */
-  static async generate({ exportable = false } = {}) {
+  static async generate({ exportable = false, portable = false } = {}) {
     requireCrypto();
+    if (portable || !(await hasNativeKeys())) {
+      return Key.fromSeed(crypto.getRandomValues(new Uint8Array(SEED_SIZE)), { portable: true });
+    }
     const pair = await crypto.subtle.generateKey(ALGORITHM, exportable, ['sign', 'verify']);
     return keyOf(pair.privateKey, new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)));
   }
 
   /**
-   * Reads a key as `openssl genpkey -algorithm ed25519` writes it. It cannot be exported again.
+   * Reads a key as `openssl genpkey -algorithm ed25519` writes it. Web Crypto will not export it again.
    * @param {string} text
+   * @param {KeyOptions} [options]
    * @returns {Promise<Key>}
    * @throws {LedgerError} BAD_KEY
    */
-  static async fromPem(text) {
+  static async fromPem(text, { portable = false } = {}) {
     requireCrypto();
     try {
       const pkcs8 = fromBase64(text.replace(/-----.*?-----|\s/g, ''));
+      if (portable || !(await hasNativeKeys())) {
+        return await portableKeyOf(pkcs8);
+      }
       // Web Crypto tells the public key only of a private key that can be exported.
       const exportable = await crypto.subtle.importKey('pkcs8', pkcs8, ALGORITHM, true, ['sign']);
       const { x: publicKey = '' } = await crypto.subtle.exportKey('jwk', exportable);
@@ -133,10 +175,11 @@ export class Key {
   /**
    * The key that 32 secret bytes stand for, as Java's `PrivateKey.fromSeed`.
    * @param {Uint8Array} seed
+   * @param {KeyOptions} [options]
    * @returns {Promise<Key>}
    */
-  static fromSeed(seed) {
-    return Key.fromPem(toBase64(join(PKCS8_HEADER, [...seed])));
+  static fromSeed(seed, options) {
+    return Key.fromPem(toBase64(join(PKCS8_HEADER, [...seed])), options);
   }
 
   /**
@@ -168,11 +211,11 @@ export class Key {
   }
 
   /**
-   * The private key as `fromPem` reads it. Fails unless the key was generated as exportable.
+   * The private key as `fromPem` reads it. Fails unless the key is portable, or was generated as exportable.
    * @returns {Promise<string>}
    */
   async toPem() {
-    const pkcs8 = new Uint8Array(await crypto.subtle.exportKey('pkcs8', this.secret));
+    const pkcs8 = isSeed(this.secret) ? join(PKCS8_HEADER, new Uint8Array(this.secret)) : new Uint8Array(await crypto.subtle.exportKey('pkcs8', this.secret));
     return `${pemLine('BEGIN')}${toBase64(pkcs8)}\n${pemLine('END')}`;
   }
 
@@ -181,7 +224,7 @@ export class Key {
    * @returns {Promise<string>} the public key and its signature, as `ed25519:KEY:SIGNATURE`
    */
   async sign(message) {
-    const signature = new Uint8Array(await crypto.subtle.sign(ALGORITHM, this.secret, message));
+    const signature = isSeed(this.secret) ? await signWithSeed(new Uint8Array(this.secret), message) : new Uint8Array(await crypto.subtle.sign(ALGORITHM, this.secret, message));
     return `${this.publicKey}:${toHex(signature)}`;
   }
 }
@@ -215,8 +258,15 @@ function publicBytesOf(publicKey) {
  * @returns {Promise<boolean>}
  */
 export async function isSignedBy(publicKey, signature, message) {
-  const verifier = await crypto.subtle.importKey('raw', publicBytesOf(publicKey), ALGORITHM, false, ['verify']);
-  return crypto.subtle.verify(ALGORITHM, verifier, join(signature), join(message));
+  try {
+    const verifier = await crypto.subtle.importKey('raw', publicBytesOf(publicKey), ALGORITHM, false, ['verify']);
+    return await crypto.subtle.verify(ALGORITHM, verifier, join(signature), join(message));
+  } catch (error) {
+    if (/** @type {Error} */ (error).name !== 'NotSupportedError') {
+      throw error;
+    }
+    return verifySignature(publicBytesOf(publicKey), signature, join(message));
+  }
 }
 
 /**

@@ -173,8 +173,7 @@ async function checkProof(anchor, file) {
 export async function verifyProof(genesis, file, { checkpoint, acceptRecoveries = [] } = {}) {
   check(genesis.engine === 'bft', `this client checks proofs of the engine bft, not ${genesis.engine}`, 'UNSUPPORTED');
   const proof = await checkProof(trustAnchor(genesis, checkpoint), file).catch((cause) => {
-    const lacksEd25519 = cause.name === 'NotSupportedError';
-    throw new LedgerError(lacksEd25519 ? 'UNSUPPORTED' : 'BAD_PROOF', cause.message, { cause });
+    throw new LedgerError('BAD_PROOF', cause.message, { cause });
   });
   const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
   if (recovery) {
