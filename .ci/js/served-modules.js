@@ -2,23 +2,31 @@
 import { existsSync } from 'node:fs';
 
 const GATEWAY_FILES = new URL('../../p2p/gateway/src/main/resources/org/tallystick/gateway/', import.meta.url);
-const GATEWAY_ALIAS = '#gateway/';
-const APPLICATIONS = '/src/main/resources/org/tallystick/examples/';
+const KIT_FILES = new URL(
+  '../../p2p/application/src/main/resources/org/tallystick/application/pages/kit/',
+  import.meta.url,
+);
+const ALIASES = { '#gateway/': GATEWAY_FILES, '#kit/': KIT_FILES };
+
+/** A file of a page: of the gateway, the kit or an application. */
+const PAGE_FILE = /\/src\/(main|test)\/resources\//;
 
 /**
- * Finds the gateway's files under their alias, and one folder above an application's pages, where they are served.
+ * Finds the files of the gateway and the kit under their aliases, and where they are served: the kit's in `kit/` among
+ * an application's pages, and the gateway's one folder above them.
  * @type {import('node:module').ResolveHook}
  */
 export function resolve(specifier, context, nextResolve) {
-  if (specifier.startsWith(GATEWAY_ALIAS)) {
-    return nextResolve(new URL(specifier.slice(GATEWAY_ALIAS.length), GATEWAY_FILES).href, context);
-  }
-  if (specifier.startsWith('../') && context.parentURL?.includes(APPLICATIONS)) {
-    const target = new URL(specifier, context.parentURL);
-    if (!existsSync(target)) {
-      const servedPath = target.href.split(APPLICATIONS)[1];
-      return nextResolve(new URL(servedPath, GATEWAY_FILES).href, context);
+  for (const [alias, folder] of Object.entries(ALIASES)) {
+    if (specifier.startsWith(alias)) {
+      return nextResolve(new URL(specifier.slice(alias.length), folder).href, context);
     }
+  }
+  const { parentURL = '' } = context;
+  if (specifier.startsWith('.') && PAGE_FILE.test(parentURL) && !existsSync(new URL(specifier, parentURL))) {
+    const path = specifier.replace(/^(\.\.?\/)+/, '');
+    const served = path.startsWith('kit/') ? new URL(`../${path}`, KIT_FILES) : new URL(path, GATEWAY_FILES);
+    return nextResolve(served.href, context);
   }
   return nextResolve(specifier, context);
 }
@@ -28,6 +36,6 @@ export function resolve(specifier, context, nextResolve) {
  * @type {import('node:module').LoadHook}
  */
 export function load(url, context, nextLoad) {
-  const isOfPage = url.includes('/src/main/resources/') && url.endsWith('.js');
+  const isOfPage = PAGE_FILE.test(url) && url.endsWith('.js');
   return nextLoad(url, isOfPage ? { ...context, format: 'module' } : context);
 }

@@ -215,7 +215,9 @@ export class Key {
    * @returns {Promise<string>}
    */
   async toPem() {
-    const pkcs8 = isSeed(this.secret) ? join(PKCS8_HEADER, new Uint8Array(this.secret)) : new Uint8Array(await crypto.subtle.exportKey('pkcs8', this.secret));
+    const pkcs8 = isSeed(this.secret)
+      ? join(PKCS8_HEADER, new Uint8Array(this.secret))
+      : new Uint8Array(await crypto.subtle.exportKey('pkcs8', this.secret));
     return `${pemLine('BEGIN')}${toBase64(pkcs8)}\n${pemLine('END')}`;
   }
 
@@ -224,7 +226,9 @@ export class Key {
    * @returns {Promise<string>} the public key and its signature, as `ed25519:KEY:SIGNATURE`
    */
   async sign(message) {
-    const signature = isSeed(this.secret) ? await signWithSeed(new Uint8Array(this.secret), message) : new Uint8Array(await crypto.subtle.sign(ALGORITHM, this.secret, message));
+    const signature = isSeed(this.secret)
+      ? await signWithSeed(new Uint8Array(this.secret), message)
+      : new Uint8Array(await crypto.subtle.sign(ALGORITHM, this.secret, message));
     return `${this.publicKey}:${toHex(signature)}`;
   }
 }

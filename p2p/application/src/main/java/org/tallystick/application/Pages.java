@@ -1,0 +1,93 @@
+package org.tallystick.application;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the files of an application's pages, in a jar or in a directory, so that no list of them has to be kept. */
+public final class Pages {
+    /** Only what a gateway serves, under plain names: no class, key, setting or hidden file. */
+    private static final Pattern SERVED = Pattern.compile("([\\w-]+/)*\\w[\\w.-]*\\.(html|css|js|svg|csv)");
+
+    private Pages() {}
+
+    /** The kit's own files by their paths under {@code /app/}: {@code kit/}, and a plain {@code index.html} and {@code app.css}. */
+    public static Map<String, URL> ofKit() {
+        return Map.copyOf(filesBeside(Pages.class.getResource("pages/index.html")));
+    }
+
+    /**
+     * The kit's files, and all html, css, js, svg and csv files in and below the folder of one file. All of them become public.
+     * A file of the application takes the place of the kit's with the same path.
+     *
+     * @param file such as {@code Library.class.getResource("pages/app.js")}
+     * @throws IllegalArgumentException if the file is null, as it is for a resource that is missing
+     * @throws UncheckedIOException if the folder cannot be read
+     */
+    public static Map<String, URL> beside(URL file) {
+        if (file == null) {
+            throw new IllegalArgumentException("the application's page file is not among its resources");
+        }
+        Map<String, URL> files = new HashMap<>(ofKit());
+        files.putAll(filesBeside(file));
+        return Map.copyOf(files);
+    }
+
+    private static Map<String, URL> filesBeside(URL file) {
+        try {
+            List<String> names = file.getProtocol().equals("jar")
+                    ? namesInJar((JarURLConnection) file.openConnection())
+                    : namesBelow(Path.of(file.toURI()).getParent());
+            Map<String, URL> files = new HashMap<>();
+            for (String name : names) {
+                if (SERVED.matcher(name).matches()) {
+                    files.put(name, resolve(file, name));
+                }
+            }
+            return files;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list the pages beside " + file, e);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("cannot list the pages beside " + file, e);
+        }
+    }
+
+    /** Only this constructor keeps the handler of a URL, which a jar within a jar needs. */
+    @SuppressWarnings("deprecation")
+    private static URL resolve(URL file, String name) throws IOException {
+        return new URL(file, name);
+    }
+
+    private static List<String> namesInJar(JarURLConnection connection) throws IOException {
+        String entry = connection.getEntryName();
+        String folder = entry.substring(0, entry.lastIndexOf('/') + 1);
+        connection.setUseCaches(false); // a cached jar is shared with the host, and must not be closed
+        try (JarFile jar = connection.getJarFile()) {
+            return jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(name -> name.startsWith(folder))
+                    .map(name -> name.substring(folder.length()))
+                    .toList();
+        }
+    }
+
+    private static List<String> namesBelow(Path folder) throws IOException {
+        String separator = folder.getFileSystem().getSeparator();
+        try (Stream<Path> paths = Files.walk(folder)) {
+            return paths.filter(Files::isRegularFile)
+                    .map(path -> folder.relativize(path).toString().replace(separator, "/"))
+                    .toList();
+        }
+    }
+}

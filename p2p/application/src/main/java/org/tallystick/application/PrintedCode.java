@@ -1,0 +1,113 @@
+package org.tallystick.application;
+
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * A secret that a person can copy from paper: 20 characters of Crockford's base 32. One is the kind, 18 hold 90 random bits, and
+ * the last notices any one wrong character and any two that have changed places. It names no host, so it outlives an operator.
+ *
+ * <p>The pages' {@code kit/codes.js} reads the same codes and derives the same keys. Immutable.
+ */
+public final class PrintedCode {
+    private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    private static final int LENGTH = 20;
+    private static final int RANDOM_CHARACTERS = 18;
+
+    /** x^5 + x^2 + 1, which makes the characters a field in which the powers of x differ for 31 places. */
+    private static final int FIELD_POLYNOMIAL = 0b100101;
+
+    private final String text;
+
+    private PrintedCode(String text) {
+        this.text = text;
+    }
+
+    /** A new code that cannot be guessed; the kind is as for {@link #of}. */
+    public static PrintedCode random(char kind) {
+        byte[] secret = new byte[Hash.SIZE];
+        new SecureRandom().nextBytes(secret);
+        return of(kind, Hash.of(secret));
+    }
+
+    /**
+     * The code that a secret stands for, so that it can be printed again without being stored.
+     *
+     * @param kind what the application uses it for: a digit, or a capital other than I, L, O and U
+     * @throws IllegalArgumentException for another kind
+     */
+    public static PrintedCode of(char kind, Hash secret) {
+        if (ALPHABET.indexOf(kind) < 0) {
+            throw new IllegalArgumentException("the kind of a code must be one of " + ALPHABET);
+        }
+        StringBuilder characters = new StringBuilder().append(kind);
+        byte[] bytes = secret.toArray();
+        for (int index = 0; index < RANDOM_CHARACTERS; index++) {
+            characters.append(ALPHABET.charAt(Math.floorMod(bytes[index], ALPHABET.length())));
+        }
+        return new PrintedCode(characters.toString() + checkCharacter(characters.toString()));
+    }
+
+    /** Reads what a person typed, forgiving small letters, spaces, hyphens, O for 0, and I or L for 1. Empty if it is mistyped. */
+    public static Optional<PrintedCode> parse(String typed) {
+        String text = typed.toUpperCase(Locale.ROOT)
+                .replaceAll("[-\\h\\v]", "")
+                .replace('O', '0')
+                .replace('I', '1')
+                .replace('L', '1');
+        boolean isRight = text.length() == LENGTH
+                && text.chars().allMatch(character -> ALPHABET.indexOf(character) >= 0)
+                && text.charAt(LENGTH - 1) == checkCharacter(text.substring(0, LENGTH - 1));
+        return isRight ? Optional.of(new PrintedCode(text)) : Optional.empty();
+    }
+
+    private static char checkCharacter(String characters) {
+        int check = 0;
+        for (int index = 0; index < characters.length(); index++) {
+            int shifted = (check ^ ALPHABET.indexOf(characters.charAt(index))) << 1;
+            check = shifted < ALPHABET.length() ? shifted : shifted ^ FIELD_POLYNOMIAL;
+        }
+        return ALPHABET.charAt(check);
+    }
+
+    /** The first character. */
+    public char kind() {
+        return text.charAt(0);
+    }
+
+    /** The 20 characters. They are the secret. */
+    public String text() {
+        return text;
+    }
+
+    /** The key that the code stands for. It differs for each purpose, so the ledger does not link the uses of one code. */
+    public PrivateKey key(String purpose) {
+        return PrivateKey.fromSeed(
+                Sha256.hash(Bytes.utf8("printed code " + text + " " + purpose)).toArray());
+    }
+
+    /** Compares in constant time. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PrintedCode code
+                && MessageDigest.isEqual(
+                        Bytes.utf8(text).toArray(), Bytes.utf8(code.text).toArray());
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
+    /** Shows only the kind. */
+    @Override
+    public String toString() {
+        return "PrintedCode[" + kind() + "...]";
+    }
+}

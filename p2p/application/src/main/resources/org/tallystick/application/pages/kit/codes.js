@@ -1,0 +1,73 @@
+// Printed codes: 20 characters of Crockford's base 32. One is the kind, 18 are random, and the last checks the others.
+// PrintedCode.java reads the same codes, and derives the same keys from them.
+import { Key } from '../../tallystick.js';
+import { ensure } from './errors.js';
+
+const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
+const LENGTH = 20;
+const RANDOM_CHARACTERS = 18;
+
+/** x^5 + x^2 + 1, which makes the characters a field in which the powers of x differ for 31 places. */
+const FIELD_POLYNOMIAL = 0b100101;
+
+/**
+ * Notices any one wrong character, and any two that have changed places.
+ * @param {string} characters
+ */
+function checkCharacter(characters) {
+  let check = 0;
+  for (const character of characters) {
+    const shifted = (check ^ ALPHABET.indexOf(character)) << 1;
+    check = shifted < ALPHABET.length ? shifted : shifted ^ FIELD_POLYNOMIAL;
+  }
+  return ALPHABET[check];
+}
+
+/**
+ * A code that cannot be guessed.
+ * @param {string} kind its first character: a digit, or a capital other than I, L, O and U
+ * @returns {string}
+ */
+export function newCode(kind) {
+  if (kind.length !== 1 || !ALPHABET.includes(kind)) {
+    throw new Error(`the kind of a code must be one of ${ALPHABET}`);
+  }
+  const random = crypto.getRandomValues(new Uint8Array(RANDOM_CHARACTERS));
+  const characters = kind + Array.from(random, (byte) => ALPHABET[byte % ALPHABET.length]).join('');
+  return characters + checkCharacter(characters);
+}
+
+/**
+ * Forgives small letters, spaces, hyphens, and letters that were typed for the digits that they resemble.
+ * @param {string} typed
+ * @returns {string} unchecked
+ */
+export function normalizeCode(typed) {
+  return typed.toUpperCase().replace(/[\s-]/g, '').replaceAll('O', '0').replace(/[IL]/g, '1');
+}
+
+/**
+ * Normalizes a code and checks it, so that a slip of the finger costs no try at the server.
+ * @param {string} typed
+ * @returns {string}
+ * @throws MistypedCode
+ */
+export function parseCode(typed) {
+  const code = normalizeCode(typed);
+  const isWellFormed = code.length === LENGTH && [...code].every((character) => ALPHABET.includes(character));
+  ensure(isWellFormed && code.endsWith(checkCharacter(code.slice(0, -1))), 'MistypedCode');
+  return code;
+}
+
+/**
+ * The key that a code stands for. It differs for each purpose, so the ledger does not link the uses of one code.
+ * @param {string} typed
+ * @param {string} [purpose] such as the name of a scheme
+ * @param {{portable?: boolean}} [options] as for `Key.fromSeed`
+ * @returns {Promise<Key>}
+ * @throws MistypedCode
+ */
+export async function keyOfCode(typed, purpose = '', options) {
+  const text = new TextEncoder().encode(`printed code ${parseCode(typed)} ${purpose}`);
+  return Key.fromSeed(new Uint8Array(await crypto.subtle.digest('SHA-256', text)), options);
+}

@@ -1,0 +1,72 @@
+// Files that go to the server or come from it, and files for spreadsheets.
+import { download } from '../../parts.js';
+import { ensure } from './errors.js';
+import { t } from './texts.js';
+
+/** @typedef {string | number | null | undefined} Cell */
+
+/** In Base64, a larger file would exceed the 4 MiB that the gateway accepts. */
+const MAX_FILE_BYTES = 3_100_000;
+
+/** Tells a spreadsheet that the file is in UTF-8. */
+const BYTE_ORDER_MARK = '\uFEFF';
+
+const PLAIN_NUMBER = /^-?\d+([.,]\d+)?$/;
+
+/** Whatever does not begin with a letter or a digit may be run as a formula, also behind spaces or in full width. */
+const POSSIBLE_FORMULA = /^[^\p{L}\p{N}]/u;
+
+/** A spreadsheet that expects the other separator splits a cell there, whatever its quotation marks. */
+const FORMULA_AFTER_SEPARATOR = /([,;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/g;
+
+/**
+ * @param {Uint8Array} bytes
+ * @returns {string}
+ */
+export function toBase64(bytes) {
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+}
+
+/**
+ * @param {string} text
+ * @returns {Uint8Array<ArrayBuffer>}
+ */
+export function fromBase64(text) {
+  return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+}
+
+/**
+ * The content of a file, for an upload.
+ * @param {Blob} file
+ * @returns {Promise<string>}
+ * @throws TOO_LARGE if the gateway would not accept it
+ */
+export async function fileToBase64(file) {
+  ensure(file.size < MAX_FILE_BYTES, 'TOO_LARGE');
+  return toBase64(new Uint8Array(await file.arrayBuffer()));
+}
+
+/** @param {Cell} cell */
+function csvCell(cell) {
+  const text = typeof cell === 'number' ? String(cell).replace('.', t('locale.decimalSeparator')) : (cell ?? '');
+  const guard = POSSIBLE_FORMULA.test(text) && !PLAIN_NUMBER.test(text) ? "'" : '';
+  return `"${guard}${text.replace(FORMULA_AFTER_SEPARATOR, "$1'").replaceAll('"', '""')}"`;
+}
+
+/**
+ * CSV with the separators of the reader's language. An apostrophe stands before whatever could run as a formula.
+ * @param {Cell[][]} rows the first has the headings
+ * @returns {string}
+ */
+export function toCsv(rows) {
+  return BYTE_ORDER_MARK + rows.map((row) => `${row.map(csvCell).join(t('locale.csvSeparator'))}\r\n`).join('');
+}
+
+/**
+ * Lets the browser save rows as `toCsv` writes them.
+ * @param {string} name without `.csv`
+ * @param {Cell[][]} rows
+ */
+export function downloadCsv(name, rows) {
+  download(`${name.replace(/[^\p{L}\p{N}_-]+/gu, '-')}.csv`, toCsv(rows));
+}

@@ -1,0 +1,101 @@
+// Dates, numbers and money for people.
+import { language } from '../../words.js';
+import { ensure } from './errors.js';
+import { settings } from './state.js';
+
+/** @import { Language } from './language.js' */
+
+/** @typedef {string | number | Date} Time ISO 8601, or Unix milliseconds */
+
+const LOCALES = { en: 'en-GB', nl: 'nl-NL' };
+
+/** Sweden writes dates as ISO 8601 does. */
+const ISO_LOCALE = 'sv-SE';
+
+/** A date without a time, which is the same day in every zone. */
+const CALENDAR_DATE = /^\d{4}-\d\d(-\d\d)?$/;
+
+/** Money as people type it. It has no sign between thousands, since 1.250 means two things. */
+export const MONEY_PATTERN = '(\\d{1,12})(?:[.,](\\d{1,2}))?';
+
+/** @type {Map<string, Intl.DateTimeFormat>} a format is slow to make, and a table needs it for each row */
+const dateFormats = new Map();
+
+/**
+ * @param {string} locale
+ * @param {Intl.DateTimeFormatOptions} style
+ * @returns {(time: Time) => string}
+ */
+function dateFormatter(locale, style) {
+  return (time) => {
+    const options = { ...style, timeZone: CALENDAR_DATE.test(String(time)) ? 'UTC' : settings.timeZone };
+    const key = JSON.stringify([locale, options]);
+    const format = dateFormats.get(key) ?? new Intl.DateTimeFormat(locale, options);
+    dateFormats.set(key, format);
+    return format.format(new Date(time));
+  };
+}
+
+/**
+ * The formats of one language, for a letter. The exports below are those of the reader's language.
+ * @param {Language} chosen
+ */
+export function formatsIn(chosen) {
+  const locale = LOCALES[chosen];
+  /** @type {(cents: number | string, options: Intl.NumberFormatOptions) => string} */
+  const formatCents = (cents, options) =>
+    new Intl.NumberFormat(locale, options).format(/** @type {`${number}`} */ (`${cents}e-2`));
+  return {
+    /** Such as "5 March 2027". */
+    formatDay: dateFormatter(locale, { dateStyle: 'long' }),
+    /** Such as "5 Mar 2027, 14:30". */
+    formatMoment: dateFormatter(locale, { dateStyle: 'medium', timeStyle: 'short' }),
+    /** Such as "March 2027". */
+    formatMonth: dateFormatter(locale, { month: 'long', year: 'numeric' }),
+    /** Such as "Mar 27", for the axis of a chart. */
+    formatShortMonth: dateFormatter(locale, { month: 'short', year: '2-digit' }),
+    /** @type {(cents: number | string) => string} such as "€1,250.00" */
+    formatMoney: (cents) => formatCents(cents, { style: 'currency', currency: settings.currency }),
+    /** @type {(cents: number | string) => string} such as "1250.00", for a field or a spreadsheet */
+    formatDecimal: (cents) => formatCents(cents, { minimumFractionDigits: 2, useGrouping: false }),
+    /** @type {(value: number) => string} such as "1,250" */
+    formatNumber: (value) => value.toLocaleString(locale),
+    /** @type {(items: string[]) => string} such as "clothes, toys and sport" */
+    formatList: (items) => new Intl.ListFormat(locale).format(items),
+  };
+}
+
+export const {
+  formatDay,
+  formatMoment,
+  formatMonth,
+  formatShortMonth,
+  formatMoney,
+  formatDecimal,
+  formatNumber,
+  formatList,
+} = formatsIn(language);
+
+/** Such as "2027-03-05", which a date field needs. */
+export const formatIsoDay = dateFormatter(ISO_LOCALE, {});
+
+/**
+ * @param {string} typed money, with a point or a comma before the cents
+ * @returns {number} cents, exactly
+ * @throws BadAmount for anything else
+ */
+export function parseCents(typed) {
+  const match = new RegExp(`^${MONEY_PATTERN}$`).exec(typed.trim());
+  ensure(match, 'BadAmount');
+  const [, whole, fraction = ''] = match;
+  return Number(whole + fraction.padEnd(2, '0'));
+}
+
+/**
+ * Adds numbers; the sum of none is 0.
+ * @param {number[]} numbers
+ * @returns {number}
+ */
+export function sum(numbers) {
+  return numbers.reduce((total, number) => total + number, 0);
+}

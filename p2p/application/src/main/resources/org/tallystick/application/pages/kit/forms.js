@@ -1,0 +1,169 @@
+// Fields, forms and buttons. A button runs its action once at a time, and shows the result or the problem below it.
+import { actionButton, el, output } from '../../parts.js';
+import { explain } from './errors.js';
+import { MONEY_PATTERN, formatIsoDay } from './formats.js';
+import { t } from './texts.js';
+import { row } from './widgets.js';
+
+/** @import { Attributes, Child } from '../../parts.js' */
+
+/**
+ * A button outside a form. What `run` returns is shown.
+ * @typedef {{label: string, run: () => Child | Promise<Child>}} Action
+ */
+
+/**
+ * A button of a form. It gets the texts and the chosen files by the names of their fields; an unticked box is absent.
+ * @typedef {object} FormAction
+ * @property {string} label
+ * @property {(values: Record<string, string>, files: Record<string, File>) => Child | Promise<Child>} run
+ */
+
+/**
+ * A field that is required unless the attributes say otherwise.
+ * @param {Child} label
+ * @param {string} name
+ * @param {Attributes} [attributes]
+ * @returns {HTMLElement}
+ */
+export function inputField(label, name, attributes) {
+  return el('label', label, el('input', { name, required: true, autocomplete: 'off', ...attributes }));
+}
+
+/**
+ * A field for money, to be read with `parseCents`.
+ * @param {Child} label
+ * @param {string} name
+ * @param {Attributes} [attributes]
+ * @returns {HTMLElement}
+ */
+export function moneyField(label, name, attributes) {
+  const money = { inputmode: 'decimal', pattern: MONEY_PATTERN, title: t('form.moneyExample') };
+  return inputField(label, name, { ...money, ...attributes });
+}
+
+/**
+ * A field for a printed code, to be read with `parseCode`.
+ * @param {Child} label
+ * @param {string} name
+ * @param {Attributes} [attributes]
+ * @returns {HTMLElement}
+ */
+export function codeField(label, name, attributes) {
+  const verbatim = { autocapitalize: 'characters', autocorrect: 'off', spellcheck: 'false' };
+  return inputField(label, name, { ...verbatim, ...attributes });
+}
+
+/**
+ * A field for a day up to today, with today filled in.
+ * @param {string} label
+ * @param {string} name
+ * @returns {HTMLElement}
+ */
+export function pastDayField(label, name) {
+  const today = formatIsoDay(Date.now());
+  return inputField(label, name, { type: 'date', value: today, max: today });
+}
+
+/**
+ * @param {string} label
+ * @param {string} name
+ * @param {Attributes} [attributes]
+ * @returns {HTMLElement}
+ */
+export function checkbox(label, name, attributes) {
+  return el('label', el('input', { type: 'checkbox', name, ...attributes }), label);
+}
+
+/**
+ * A box that the user must tick before a step that is hard to undo.
+ * @param {string} label
+ * @returns {HTMLElement}
+ */
+export function confirmation(label) {
+  return checkbox(label, 'sure', { required: true });
+}
+
+/**
+ * A required text of several lines.
+ * @param {Child} label
+ * @param {string} name
+ * @param {{text?: string, maxLength?: number}} [options] `text` is filled in
+ * @returns {HTMLElement}
+ */
+export function textArea(label, name, { text, maxLength = 1_000 } = {}) {
+  return el('label', label, el('textarea', { name, rows: 3, required: true, maxlength: maxLength }, text));
+}
+
+/**
+ * @param {string} label
+ * @param {string} name
+ * @param {Record<string, string>} options the text of each value
+ * @param {string} [chosen] the first value by default
+ * @returns {HTMLElement}
+ */
+export function selectField(label, name, options, chosen) {
+  const items = Object.entries(options).map(([value, text]) =>
+    el('option', { value, selected: value === chosen }, text),
+  );
+  return el('label', label, el('select', { name }, items));
+}
+
+/**
+ * One button.
+ * @param {Action} action
+ * @param {HTMLElement} result where its result or problem is shown
+ * @param {{primary?: boolean}} [options]
+ * @returns {HTMLElement}
+ */
+export function button({ label, run }, result, { primary = false } = {}) {
+  return actionButton(label, result, async () => run(), primary, explain);
+}
+
+/**
+ * A row of buttons, and the place for their result.
+ * @param {...Action} actions
+ * @returns {HTMLElement[]}
+ */
+export function buttons(...actions) {
+  const result = output();
+  return [row(actions.map((action) => button(action, result))), result];
+}
+
+/**
+ * A form, and the place for its result. The Enter key runs the first action.
+ * @param {Child} fields
+ * @param {...FormAction} actions
+ * @returns {HTMLElement}
+ */
+export function form(fields, ...actions) {
+  const result = output();
+  const element = el('form', fields);
+  const formButtons = actions.map(({ label, run }, index) => {
+    const submit = () => {
+      const { values, files } = readForm(element);
+      return run(values, files);
+    };
+    return button({ label, run: submit }, result, { primary: index === 0 });
+  });
+  element.append(row(formButtons));
+  return el('div', element, result);
+}
+
+/**
+ * What is filled in, by the names of the fields.
+ * @param {HTMLFormElement} element
+ * @returns {{values: Record<string, string>, files: Record<string, File>}}
+ */
+export function readForm(element) {
+  /** @type {{values: Record<string, string>, files: Record<string, File>}} */
+  const filledIn = { values: {}, files: {} };
+  for (const [name, entry] of new FormData(element)) {
+    if (typeof entry === 'string') {
+      filledIn.values[name] = entry;
+    } else {
+      filledIn.files[name] = entry;
+    }
+  }
+  return filledIn;
+}

@@ -1,0 +1,97 @@
+// What stands around every screen: the header with its navigation, the title, and the footer.
+import { el, fill, note } from '../../parts.js';
+import { t } from './texts.js';
+import { find } from './widgets.js';
+
+/** @import { Child } from '../../parts.js' */
+/** @import { Application, Role, Screen } from './router.js' */
+
+/**
+ * @typedef {object} Page
+ * @property {string} roleId the first part of the address
+ * @property {Role} role
+ * @property {Screen} screen
+ * @property {boolean} isOpen whether the role's gate has let the reader in, which shows the navigation
+ * @property {Child} content
+ */
+
+/** Tells screen readers that the content is about to change. */
+export function showBusy() {
+  find(document, 'main').ariaBusy = 'true';
+}
+
+/**
+ * Replaces the whole page, and moves the keyboard's focus to its first field or else to its title.
+ * @param {Application} application
+ * @param {Page} page
+ * @param {Child} message good news to show above the content, or a `note` of any tone
+ */
+export function showPage(application, page, message) {
+  const main = find(document, 'main');
+  document.body.className = `role-${page.roleId}${page.role.narrow ? ' narrow' : ''}`;
+  document.title = `${page.screen.title} – ${application.name()}`;
+  fill(find(document, 'header'), skipLink(main), topBar(application, page.role), page.isOpen && navigation(page));
+  fill(find(document, 'footer'), application.footer?.());
+
+  const title = el('h1', { tabindex: -1 }, page.screen.title);
+  const isNote = message instanceof Element && message.matches('.note');
+  const alert = message ? el('div', { role: 'alert' }, isNote ? message : note('good', message)) : null;
+  fill(main, title, alert, page.content);
+  find(main, '[autofocus]', title).focus();
+  scrollTo(0, 0);
+  main.ariaBusy = null;
+}
+
+/** @param {HTMLElement} main */
+function skipLink(main) {
+  /** @param {Event} event */
+  const skip = (event) => {
+    event.preventDefault();
+    main.focus();
+  };
+  return el('a.skip', { href: '#/', onclick: skip }, t('frame.skip'));
+}
+
+/**
+ * @param {Application} application
+ * @param {Role} role
+ */
+function topBar(application, role) {
+  const logo = el('img', { src: application.logo ?? '../icon.svg', alt: '' });
+  const brand = el('span.brand', logo, el('span', application.name(), el('small', role.name?.())));
+  return el('div.top', brand, role.bar?.(), languageButton());
+}
+
+function languageButton() {
+  const other = t('locale.otherLanguage');
+  const switchLanguage = () => {
+    localStorage.setItem('language', other);
+    location.reload();
+  };
+  return el('button', { lang: other, onclick: switchLanguage }, t('locale.otherLanguageName'));
+}
+
+/** @param {Page} page */
+function navigation({ roleId, role, screen: current }) {
+  const tabs = Object.entries(role.screens)
+    .filter(([, screen]) => screen.tab)
+    .map(([path, screen]) => {
+      const isCurrent = screen === current || path === current.under;
+      const tab = el('a', { href: `#/${roleId}/${path}`, 'aria-current': isCurrent && 'page' }, screen.tab);
+      addCount(tab, screen);
+      return tab;
+    });
+  return tabs.length > 0 && el('nav', tabs);
+}
+
+/**
+ * The page does not wait for a count, and does without one that cannot be had.
+ * @param {HTMLElement} tab
+ * @param {Screen} screen
+ */
+async function addCount(tab, screen) {
+  const count = await screen.count?.().catch(() => 0);
+  if (count) {
+    tab.append(' ', el('span.count', count));
+  }
+}

@@ -1,0 +1,31 @@
+// All that the screens of an application need. docs/reference/application-pages.md describes it.
+
+export * from '../../parts.js';
+export { language } from '../../words.js';
+export { pathInRole, pathTo } from './address.js';
+export { keepsStorage } from './browser.js';
+export { scanWithCamera } from './camera.js';
+export { beforeAndAfter, differences } from './changes.js';
+export * from './codes.js';
+export * from './errors.js';
+export * from './files.js';
+export * from './formats.js';
+export * from './forms.js';
+export { installForOfflineUse } from './install.js';
+export * from './keys.js';
+export * from './language.js';
+export * from './operations.js';
+export * from './paper.js';
+export * from './qr.js';
+export { signFreshStatement } from './requests.js';
+export * from './router.js';
+export * from './state.js';
+export { dataTable, moneyColumn, timeColumn } from './tables.js';
+export * from './time.js';
+export * from './widgets.js';
+
+/** @typedef {import('./changes.js').FieldWords} FieldWords */
+/**
+ * @template Row
+ * @typedef {import('./tables.js').Column<Row>} Column
+ */

@@ -1,0 +1,135 @@
+// Calls the operations of the application, by the simple names of their Java records.
+import { session, storedTrust } from '../../parts.js';
+import { connect } from '../../tallystick.js';
+import { isUnreachable, refuse } from './errors.js';
+import { sendWrite } from './requests.js';
+import { settings, storageKey } from './state.js';
+import { SECOND } from './time.js';
+
+/** @import { Client, Key } from '../../tallystick.js' */
+
+const GATEWAY = new URL('../..', import.meta.url);
+
+/** How long a customer at a counter can be kept waiting for one answer. */
+const CUSTOMER_PATIENCE = 4 * SECOND;
+
+/**
+ * Asks the gateway once which ledger it serves.
+ * @returns {Promise<string>} its id
+ * @throws UNREACHABLE
+ */
+export async function learnChainId() {
+  if (!settings.chainId) {
+    const health = await fetch(new URL('health/live', GATEWAY))
+      .then((response) => response.json())
+      .catch(() => undefined);
+    settings.chainId = health?.chainId ?? refuse('UNREACHABLE');
+  }
+  return settings.chainId;
+}
+
+/**
+ * A connection with a key, beside that of the page. It needs no frame.
+ * @param {Key} key
+ * @returns {Promise<Client>}
+ */
+export async function clientFor(key) {
+  const client = await connect(GATEWAY, { chainId: await learnChainId(), key });
+  client.trust = storedTrust(client.chainId);
+  return client;
+}
+
+/**
+ * Makes all further requests of the page with a key.
+ * @param {Key} key
+ * @returns {Promise<void>}
+ */
+export async function connectWith(key) {
+  session.client = await clientFor(key);
+}
+
+/**
+ * The account with which the page is connected.
+ * @returns {string}
+ */
+export function ownAccount() {
+  return session.client.account;
+}
+
+/**
+ * Calls an `Operation.Read`.
+ * @param {string} operation
+ * @param {object} [fields]
+ * @param {Client} [client] that of the page by default
+ * @returns {Promise<any>}
+ */
+export function read(operation, fields = {}, client = session.client) {
+  return client.app(operation, fields);
+}
+
+/**
+ * Calls an `Operation.Write`, signed by the browser's key. It acts at most once, however often it must be sent.
+ * @param {string} operation
+ * @param {object} [fields]
+ * @param {{client?: Client}} [options] that of the page by default
+ * @returns {Promise<any>} see `isWaitingOrder`
+ * @throws {LedgerError} the server's refusal, or OutcomeUnknown
+ */
+export async function write(operation, fields = {}, { client = session.client } = {}) {
+  const answer = await sendWrite(client, operation, fields);
+  return answer;
+}
+
+/**
+ * Whether the answer of a write is an order, or has one as a member. It waits for a colleague's approval.
+ * @param {any} answer
+ * @returns {boolean}
+ */
+export function isWaitingOrder(answer) {
+  return ordersIn(answer).length > 0;
+}
+
+/**
+ * @param {any} answer of a write
+ * @returns {string[]} the drafts of orders that it is, or has as members
+ */
+function ordersIn(answer) {
+  const candidates = [answer, ...Object.values(answer ?? {}).flat()];
+  return candidates.map((candidate) => candidate?.draftOrder).filter(Boolean);
+}
+
+/**
+ * For a customer who waits: a slow server counts as UNREACHABLE. A write may still take effect after that.
+ * @template Answer
+ * @param {Promise<Answer>} request
+ * @returns {Promise<Answer>}
+ */
+export function quickly(request) {
+  /** @type {ReturnType<typeof setTimeout>} */
+  let timer;
+  const patience = new Promise((resolve) => {
+    timer = setTimeout(resolve, CUSTOMER_PATIENCE);
+  });
+  return Promise.race([request, patience.then(() => refuse('UNREACHABLE'))]).finally(() => clearTimeout(timer));
+}
+
+/**
+ * Calls a read without fields, and stores its answer in the browser. Without connection it returns the stored answer.
+ * @param {string} operation
+ * @returns {Promise<any>}
+ */
+export async function readOrRecall(operation) {
+  const key = storageKey(`${ownAccount()} ${operation}`);
+  const stored = localStorage.getItem(key);
+  try {
+    const answer = await (stored ? quickly(read(operation)) : read(operation));
+    localStorage.setItem(key, JSON.stringify(answer));
+    return answer;
+  } catch (error) {
+    if (stored && isUnreachable(error)) {
+      return JSON.parse(stored);
+    }
+    localStorage.removeItem(key);
+    throw error;
+  }
+}

@@ -1,0 +1,74 @@
+// Letters, cards and coupons. On paper, paper.css hides the frame and everything with the class `screen`.
+import { el, facts } from '../../parts.js';
+import { redraw } from './router.js';
+import { t } from './texts.js';
+import { codeBlock, find, showStep } from './widgets.js';
+
+/** @import { Child } from '../../parts.js' */
+
+/**
+ * @typedef {object} Letter
+ * @property {string[]} sender the name of the organisation, and then its address
+ * @property {string[]} recipient at most six lines fit the window of an envelope
+ * @property {Child[][]} [references] each `[name, value]`, such as the date; they stand beside the window
+ * @property {string} subject
+ * @property {string} [language] of the letter, if that is not the reader's
+ */
+
+/**
+ * A letter on A4, with its address behind the window of an envelope. Each letter begins on a sheet of its own.
+ * @param {Letter} heading
+ * @param {...Child} body
+ * @returns {HTMLElement}
+ */
+export function letter({ sender, recipient, references = [], subject, language }, ...body) {
+  /** @param {string[]} texts */
+  const asLines = (texts) => texts.map((text) => el('div', text));
+  return el(
+    'article.letter',
+    { lang: language },
+    el('div.sender', asLines(sender)),
+    el('div.heading', el('address', asLines(recipient)), references.length > 0 && facts(...references)),
+    el('h2', subject),
+    body,
+  );
+}
+
+/**
+ * A code beside its QR code, in a frame. In a letter it must come after the heading, out of sight of the window.
+ * @param {Child} caption
+ * @param {string} code
+ * @param {SVGElement} picture from `qrCode` or `qrCodes`
+ * @returns {HTMLElement}
+ */
+export function codeBox(caption, code, picture) {
+  return el('div.code-box', picture, el('div', caption, codeBlock(code)));
+}
+
+/**
+ * A card, PIN or coupon to cut out.
+ * @param {Child} heading
+ * @param {...Child} body
+ * @returns {HTMLElement}
+ */
+export function ticket(heading, ...body) {
+  return el('section.ticket', el('h2', heading), body);
+}
+
+/**
+ * The button that prints the page.
+ * @param {...Child} beside further buttons or links
+ * @returns {HTMLElement}
+ */
+export function printBar(...beside) {
+  return el('div.row.screen', el('button.primary', { onclick: () => print() }, t('paper.print')), beside);
+}
+
+/**
+ * Shows something to print in place of the present screen. It has no address, since it may hold secret codes.
+ * @param {...Child} paper
+ */
+export function showForPrinting(...paper) {
+  const back = el('button', { onclick: () => redraw() }, t('common.back'));
+  showStep(find(document, 'main'), el('h1', t('paper.title')), printBar(back), paper);
+}

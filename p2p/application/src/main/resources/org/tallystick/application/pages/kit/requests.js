@@ -1,0 +1,109 @@
+// The wire form of operations: a read is its JSON, and a write is an envelope that the browser's key has signed.
+import { signStatement, toHex } from '../../tallystick.js';
+import { isUnreachable, refuse } from './errors.js';
+import { MINUTE, SECOND, pause } from './time.js';
+
+/** @import { Client, SignedStatement } from '../../tallystick.js' */
+/** @import { Problem } from './errors.js' */
+
+/**
+ * The answer of `AboutKit`.
+ * @typedef {object} AboutKit
+ * @property {string} organisation that of the node
+ * @property {string} responsible the organisation that runs the application; another one at an auditor's node
+ * @property {string} now the server's time
+ */
+
+const STATEMENT_LIFETIME = 5 * MINUTE;
+const SALT_SIZE = 32;
+const TOO_MANY_REQUESTS = 429;
+
+/** The pauses before a write that got no answer is sent again. */
+const RETRY_PAUSES = [0.5 * SECOND, 1.5 * SECOND, 4 * SECOND];
+
+/** @type {WeakMap<Client, AboutKit & {clockOffset: number}>} */
+const knownKits = new WeakMap();
+
+/** @type {WeakMap<Client, Map<string, {envelope: object, until: number}>>} writes whose outcome is unknown */
+const unanswered = new WeakMap();
+
+/**
+ * What the server says of itself; asked once for each client.
+ * @param {Client} client
+ * @returns {Promise<AboutKit & {clockOffset: number}>} with how far the server's clock is ahead of the browser's
+ */
+export async function aboutKit(client) {
+  let known = knownKits.get(client);
+  if (!known) {
+    /** @type {AboutKit} */
+    const about = await client.app('AboutKit');
+    known = { ...about, clockOffset: Date.parse(about.now) - Date.now() };
+    knownKits.set(client, known);
+  }
+  return known;
+}
+
+/**
+ * Signs a statement with a random number, valid for five minutes by the server's clock.
+ * @param {Client} client
+ * @param {string} contract
+ * @param {string} name of the record
+ * @param {object} fields without `number` and `validUntil`
+ * @returns {Promise<SignedStatement>}
+ */
+export async function signFreshStatement(client, contract, name, fields) {
+  const [{ clockOffset }, schema] = await Promise.all([aboutKit(client), client.schema(contract)]);
+  const [random] = crypto.getRandomValues(new BigUint64Array(1));
+  const number = String((random >> 1n) | 1n);
+  const validUntil = new Date(Date.now() + clockOffset + STATEMENT_LIFETIME).toISOString();
+  return signStatement(client.chainId, schema, name, { ...fields, number, validUntil }, client.keys, client.account);
+}
+
+/**
+ * @param {Client} client
+ * @param {string} operation
+ * @param {string} body
+ */
+async function envelopeOf(client, operation, body) {
+  const { organisation } = await aboutKit(client);
+  const salt = crypto.getRandomValues(new Uint8Array(SALT_SIZE));
+  const salted = await new Blob([salt, body]).arrayBuffer();
+  const request = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', salted)));
+  const intent = await signFreshStatement(client, 'dossiers', 'Intent', { organisation, operation, request });
+  const { number, validUntil } = intent.statement;
+  return { body, salt: toHex(salt), number, validUntil, signatures: intent.signatures };
+}
+
+/**
+ * Signs a write and sends it until it is answered. If no answer comes, the envelope is kept while it is valid: a
+ * reader who presses the button again sends the same request, which acts at most once.
+ * @param {Client} client
+ * @param {string} operation
+ * @param {object} fields
+ * @param {number[]} [pauses] in milliseconds, one before each repetition
+ * @returns {Promise<any>}
+ * @throws {LedgerError} the server's refusal, or OutcomeUnknown
+ */
+export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES) {
+  const body = JSON.stringify(fields);
+  const request = `${operation} ${body}`;
+  const open = new Map([...(unanswered.get(client) ?? [])].filter(([, { until }]) => until > Date.now()));
+  const sent = open.get(request) ?? {
+    until: Date.now() + STATEMENT_LIFETIME,
+    envelope: await envelopeOf(client, operation, body),
+  };
+  unanswered.get(client)?.delete(request);
+  for (const wait of [0, ...pauses]) {
+    await pause(wait);
+    try {
+      return await client.app(operation, sent.envelope);
+    } catch (error) {
+      const { reason, status } = /** @type {Problem} */ (error);
+      if (reason === 'INTERNAL' || !(isUnreachable(error) || status === TOO_MANY_REQUESTS)) {
+        throw error;
+      }
+    }
+  }
+  unanswered.set(client, open.set(request, sent));
+  return refuse('OutcomeUnknown');
+}

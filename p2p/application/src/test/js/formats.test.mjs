@@ -1,0 +1,43 @@
+import './browser.mjs';
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { parseAddress, pathTo } from '#kit/address.js';
+import { formatDay, formatDecimal, formatIsoDay, formatMoney, formatsIn, parseCents } from '#kit/formats.js';
+import { settings } from '#kit/state.js';
+
+test('money is read exactly, with a point or a comma', () => {
+  assert.deepEqual(
+    ['0', '12', '12,5', ' 1.15 ', '999999999999.99'].map(parseCents),
+    [0, 1200, 1250, 115, 99999999999999],
+  );
+});
+
+test('what could mean another amount is refused', () => {
+  for (const typed of ['', '1.250', '1,250.00', '-1', '1e3', '0x10', '12,', '1 250']) {
+    assert.throws(() => parseCents(typed), { reason: 'BadAmount' }, typed);
+  }
+});
+
+test('money is written without loss, in either language', () => {
+  assert.equal(formatMoney(-125005), '-€1,250.05');
+  assert.equal(formatDecimal('9007199254740993'), '90071992547409.93');
+  assert.equal(formatsIn('nl').formatDecimal(125000), '1250,00');
+});
+
+test("a time has the organisation's day, and a date stays its day in every zone", () => {
+  assert.equal(formatIsoDay('2026-12-31T23:30:00Z'), '2027-01-01');
+  settings.timeZone = 'America/Kralendijk';
+  assert.equal(formatIsoDay('2027-01-01T00:30:00Z'), '2026-12-31');
+  assert.equal(formatDay('2027-01-01'), '1 January 2027');
+});
+
+test('an address keeps its parameters, whatever they hold', () => {
+  const path = pathTo('desk/new-loan', { name: 'a&b=c?#/', page: 0, empty: '' });
+  assert.deepEqual(parseAddress(`#/${path}`), {
+    roleId: 'desk',
+    path: 'new-loan',
+    parameters: { name: 'a&b=c?#/', page: '0' },
+  });
+  assert.equal(parseAddress('#/desk?code=A').parameters.code, 'A');
+  assert.deepEqual(parseAddress('#nonsense'), { roleId: '', path: '', parameters: {} });
+});

@@ -1,0 +1,52 @@
+import './browser.mjs';
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { defineTexts, reasonText } from '#kit/language.js';
+import { textProblems } from './text-check.mjs';
+
+const KIT = fileURLToPath(new URL('../../main/resources/org/tallystick/application/pages/kit', import.meta.url));
+
+const t = defineTexts({
+  en: { loans: '{count} loans', 'loans.one': 'One loan', 'reason.WrongPin': '{triesLeft} tries are left.' },
+  nl: { loans: '{count} leningen', 'loans.one': 'Eén lening', 'reason.WrongPin': 'Nog {triesLeft} pogingen.' },
+});
+
+test("the kit's texts are complete", async () => {
+  assert.deepEqual(await textProblems(KIT), []);
+});
+
+test('a text has its values, its singular, and each language', () => {
+  assert.equal(t('loans', { count: 0 }), '0 loans');
+  assert.equal(t('loans', { count: 1 }), 'One loan');
+  assert.equal(t('loans', { count: '{count} $&' }), '{count} $& loans');
+  assert.equal(t.in('nl')('loans', { count: 2 }), '2 leningen');
+});
+
+test('the reasons of any folder explain a refusal', () => {
+  assert.equal(reasonText('WrongPin', { triesLeft: 2 }), '2 tries are left.');
+  assert.equal(reasonText('constructor'), undefined);
+});
+
+test('the check finds each kind of fault', async (context) => {
+  const folder = mkdtempSync(join(tmpdir(), 'texts'));
+  context.after(() => rmSync(folder, { recursive: true }));
+  const files = {
+    'texts.js': 'export const t = defineTexts({ en, nl });',
+    'en.js': "export default { a: 'A', b: '{x}', c: 'C', d: '{x}', 'state.NEW': 'New' };",
+    'nl.js': "export default { b: '{y}', c: 'C', d: '{x}', 'state.NEW': 'Nieuw' };",
+    'screen.js': "import { t } from './texts.js'; t('d'); t('e'); t(`state.${state}`); refuse('Gone');",
+  };
+  Object.entries(files).forEach(([name, source]) => writeFileSync(join(folder, name), source));
+  assert.deepEqual(await textProblems(folder, KIT), [
+    '.: a is missing in nl',
+    '.: b has other placeholders in nl than in en',
+    '.: c is not used',
+    '.: d gets no values',
+    '.: e is used, and has no text',
+    'screen.js: reason.Gone has no text',
+  ]);
+});
