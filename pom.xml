@@ -88,6 +88,7 @@
     <accp.version>2.5.0</accp.version>
     <accp.classifier>linux-x86_64</accp.classifier>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -107,6 +108,7 @@
     <newest.spring-boot.version>4.2.0</newest.spring-boot.version>
     <anyascii.version>0.3.3</anyascii.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <hbci4j.version>3.1.88</hbci4j.version>
     <iban4j.version>3.2.11-RELEASE</iban4j.version>
     <jna.version>5.18.1</jna.version>
     <nimbus.version>11.39</nimbus.version>
@@ -337,6 +339,16 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.hbci4j</groupId>
+        <artifactId>hbci4j-core</artifactId>
+        <version>${hbci4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

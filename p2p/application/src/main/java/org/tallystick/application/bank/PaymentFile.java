@@ -1,0 +1,137 @@
+package org.tallystick.application.bank;
+
+import com.anyascii.AnyAscii;
+import java.text.Normalizer;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.internal.files.StatusReportReader;
+
+/**
+ * One batch of SEPA credit transfers (pain.001). The constructors throw an {@link IllegalArgumentException} for what
+ * the SEPA rules forbid; names and texts are transliterated and cut instead.
+ *
+ * @param id 1 to 35 letters, digits and hyphens; a file that is made again after a rejection needs a new one
+ * @param execution a business day, see {@link #businessDayFrom}
+ * @param transfers 1 to 100,000, with distinct references
+ */
+public record PaymentFile(String id, Instant created, LocalDate execution, Debtor debtor, List<Credit> transfers) {
+    private static final int MAX_TRANSFERS = 100_000;
+    private static final long MAX_CENTS = 99_999_999_999L;
+
+    /** The versions that banks take. */
+    public enum PainVersion {
+        /** pain.001.001.03, of 2009. */
+        V03,
+        /** pain.001.001.09, of 2019. */
+        V09
+    }
+
+    /**
+     * Who pays. The address is written only if an account lies outside the EEA, where banks need it.
+     *
+     * @param bic may be empty
+     * @param country two capitals, such as NL
+     */
+    public record Debtor(
+            String name, Iban iban, String bic, String street, String postcode, String town, String country) {
+        /** Checks the BIC and the country. */
+        public Debtor {
+            Objects.requireNonNull(iban, "iban");
+            require(
+                    bic.matches("([A-Z]{6}[A-Z2-9][A-NP-Z0-9]([A-Z0-9]{3})?)?"),
+                    "A BIC has 8 or 11 capitals and digits");
+            require(country.matches("[A-Z]{2}"), "A country is two capitals");
+        }
+    }
+
+    /**
+     * One transfer.
+     *
+     * @param reference its EndToEndId: 1 to 35 letters, digits and hyphens, never used for another transfer
+     * @param cents 1 to 99,999,999,999
+     * @param text what the creditor reads on the statement; may be empty
+     */
+    public record Credit(String reference, String name, Iban iban, long cents, String text) {
+        /** Checks the reference and the amount. */
+        public Credit {
+            Objects.requireNonNull(iban, "iban");
+            requireId(reference);
+            require(cents > 0 && cents <= MAX_CENTS, "A transfer is 0.01 to 999,999,999.99 euros");
+        }
+    }
+
+    /**
+     * The bank's refusal of a transfer, or of the whole file if the reference is empty.
+     *
+     * @param reason a code such as AC01 (wrong account); may be empty
+     */
+    public record Rejected(String fileId, String reference, String reason) {}
+
+    /** Checks the bounds, and copies the list. */
+    public PaymentFile {
+        requireId(id);
+        transfers = List.copyOf(transfers);
+        require(!transfers.isEmpty() && transfers.size() <= MAX_TRANSFERS, "A file has 1 to 100,000 transfers");
+        long references = transfers.stream()
+                .map(transfer -> transfer.reference().toUpperCase(Locale.ROOT))
+                .distinct()
+                .count();
+        require(references == transfers.size(), "Two transfers have the same reference");
+        require(TargetCalendar.isOpen(execution), "The day of execution is no business day");
+    }
+
+    /** The file. Equal values give equal bytes, so a bank recognises a file that it gets twice. */
+    public byte[] toXml(PainVersion version) {
+        return PainWriter.write(this, version);
+    }
+
+    /** The sum of all transfers. */
+    public long cents() {
+        return transfers.stream().mapToLong(Credit::cents).sum();
+    }
+
+    /** The first day on or after the given one on which TARGET settles payments. */
+    public static LocalDate businessDayFrom(LocalDate earliest) {
+        LocalDate day = earliest;
+        while (!TargetCalendar.isOpen(day)) {
+            day = day.plusDays(1);
+        }
+        return day;
+    }
+
+    /** A text as the file has it: 1 to {@code maxLength} of the characters that all SEPA banks take. */
+    public static String transliterate(String text, int maxLength) {
+        require(maxLength > 0, "The length must be positive");
+        String latin = AnyAscii.transliterate(Normalizer.normalize(text, Normalizer.Form.NFC))
+                .replace('&', '+')
+                .replaceAll("[`\"]", "'")
+                .replaceAll("[^A-Za-z0-9/?:().,'+-]+", " ")
+                .replaceAll("/+", "/")
+                .replaceFirst("^[ /]+", "");
+        String cut = latin.substring(0, Math.min(maxLength, latin.length())).replaceFirst("[ /]+$", "");
+        return cut.isEmpty() ? "?" : cut;
+    }
+
+    /**
+     * Reads the rejections in a payment status report (pain.002), or a ZIP of them. Other statuses are left out.
+     *
+     * @throws UnreadableFileException if the file is invalid or holds no report
+     */
+    public static List<Rejected> readRejections(byte[] file) throws UnreadableFileException {
+        return StatusReportReader.read(file);
+    }
+
+    private static void requireId(String id) {
+        require(id.matches("[A-Za-z0-9-]{1,35}"), "An id is 1 to 35 letters, digits and hyphens");
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package org.tallystick.application.bank;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What bank statements say about our transfers. Every entry gives at least one finding. Nothing is stored: the caller
+ * records the findings, and passes what it has recorded the next time.
+ *
+ * <p>Anyone can write a statement. A return makes money payable again, so a second person must approve it.
+ *
+ * @param findings first those on whole statements, then those on debits, then those on credits
+ * @param transfers the given transfers in their order, with the debits and returns that were found
+ * @param unchecked the ids of the statements whose balances could not be checked
+ */
+public record Reconciliation(List<Finding> findings, List<Ordered> transfers, List<String> unchecked) {
+    /** Copies the lists. */
+    public Reconciliation {
+        findings = List.copyOf(findings);
+        transfers = List.copyOf(transfers);
+        unchecked = List.copyOf(unchecked);
+    }
+
+    /** What tells a second booking from a repeated report: the bank's ISO date and reference. Either may be empty. */
+    public record Booking(String date, String bankReference) {
+        boolean isSameAs(Booking other) {
+            boolean lacksReference = bankReference.isEmpty() || other.bankReference.isEmpty();
+            return date.equals(other.date) && (lacksReference || bankReference.equals(other.bankReference));
+        }
+    }
+
+    /**
+     * A transfer that was put into a payment file, and what is known about it.
+     *
+     * @param fileId the id of its {@link PaymentFile}; pass all transfers of a file or none
+     * @param cancelled it was rejected or withdrawn, and the bank should never debit it
+     */
+    public record Ordered(
+            String reference,
+            String fileId,
+            String iban,
+            long cents,
+            boolean cancelled,
+            Optional<Booking> debited,
+            Optional<Booking> returned) {
+        /** A transfer about which the bank has said nothing yet. */
+        public static Ordered open(String reference, String fileId, String iban, long cents) {
+            return new Ordered(reference, fileId, iban, cents, false, Optional.empty(), Optional.empty());
+        }
+
+        Ordered with(Optional<Booking> debit, Optional<Booking> undone) {
+            return new Ordered(reference, fileId, iban, cents, cancelled, debit, undone);
+        }
+    }
+
+    /** The meaning of an entry. All but the first five need a person, and change no transfer. */
+    public enum Conclusion {
+        /** The transfer has left the account as ordered. */
+        DEBITED,
+        /** The debited transfer has come back in full. */
+        RETURNED,
+        /** This booking was recorded before, or stands in another statement of the same upload. */
+        ALREADY_KNOWN,
+        /** Nothing links the entry to our transfers. */
+        NOT_OURS,
+        /** The entry is pending or for information; a later statement will book it. */
+        NOT_BOOKED,
+        /** The amount or currency is not the ordered one. */
+        OTHER_AMOUNT,
+        /** The money went to, or came back from, another account than the ordered one. */
+        OTHER_CREDITOR,
+        DEBITED_TWICE,
+        RETURNED_TWICE,
+        /** A rejected or withdrawn transfer was paid after all. */
+        DEBITED_THOUGH_CANCELLED,
+        /** The total or count of a batch is not that of its transactions or of our file. */
+        BATCH_DIFFERS,
+        RETURN_WITHOUT_DEBIT,
+        /** A credit names our transfer but is not marked as a return, or a debit is marked as one. */
+        UNCLEAR_DIRECTION,
+        /** The entry names no single transfer, but has our file's id, an open total, or a creditor and its amount. */
+        LOOKS_LIKE_OURS,
+        /** The statement is of another account; its entries were not matched. */
+        OTHER_ACCOUNT,
+        /** The statement's balances do not add up; none of its entries changes a transfer. */
+        BALANCES_DIFFER,
+        PAGES_MISSING;
+
+        /** Whether this must become a task that lasts until a person has settled it. */
+        public boolean needsPerson() {
+            return compareTo(NOT_BOOKED) > 0;
+        }
+    }
+
+    /**
+     * The conclusion about a statement, an entry, or one transfer in an entry.
+     *
+     * @param key the same when the statement is read again, so that a task is made once
+     * @param reference our transfer; empty if the finding concerns no single one
+     * @param amount as the bank states it, such as {@code -250.90 EUR}; empty for a whole statement
+     * @param returnReason the bank's code, if any
+     */
+    public record Finding(
+            String key,
+            Conclusion conclusion,
+            String reference,
+            String place,
+            Booking booking,
+            String amount,
+            String returnReason) {}
+
+    /**
+     * Matches statements with transfers. It is a pure function.
+     *
+     * @param transfers the open ones, and the settled and cancelled ones that a statement may still name
+     * @throws IllegalArgumentException if two transfers have the same reference, or there are over a million findings
+     */
+    public static Reconciliation of(Iban account, List<Ordered> transfers, List<BankStatement> statements) {
+        return new Reconciler(account, transfers).reconcile(statements);
+    }
+
+    /** The number of findings with a conclusion. */
+    public long count(Conclusion conclusion) {
+        return findings.stream()
+                .filter(finding -> finding.conclusion() == conclusion)
+                .count();
+    }
+
+    /** The findings that need a person. */
+    public List<Finding> tasks() {
+        return findings.stream()
+                .filter(finding -> finding.conclusion().needsPerson())
+                .toList();
+    }
+
+    /** The transfers that still wait for their debit. Show them: a statement without tasks may have paid nothing. */
+    public List<Ordered> stillOpen() {
+        return transfers.stream()
+                .filter(transfer -> !transfer.cancelled() && transfer.debited().isEmpty())
+                .toList();
+    }
+}

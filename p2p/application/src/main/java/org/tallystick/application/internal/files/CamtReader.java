@@ -1,0 +1,125 @@
+package org.tallystick.application.internal.files;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.UnreadableFileException.Problem;
+import org.tallystick.application.bank.BankStatement;
+import org.tallystick.application.bank.BankStatement.Balance;
+import org.tallystick.application.bank.BankStatement.Entry;
+
+/** Finds the statements in a file or an archive, and joins their pages. */
+public final class CamtReader {
+    /** The element of a message, and that of each statement in it. */
+    private record MessageKind(String root, String statement) {}
+
+    private record Page(BankStatement content, boolean last) {}
+
+    private static final List<MessageKind> KINDS = List.of(
+            new MessageKind("BkToCstmrStmt", "Stmt"),
+            new MessageKind("BkToCstmrDbtCdtNtfctn", "Ntfctn"),
+            new MessageKind("BkToCstmrAcctRpt", "Rpt"));
+
+    private final List<SortedMap<Integer, Page>> statements = new ArrayList<>();
+    private final Map<List<String>, SortedMap<Integer, Page>> paged = new HashMap<>();
+
+    private CamtReader() {}
+
+    /** See {@link BankStatement#read}. */
+    public static List<BankStatement> read(byte[] file) throws UnreadableFileException {
+        CamtReader reader = new CamtReader();
+        for (Map.Entry<String, byte[]> member : documents(file).entrySet()) {
+            XmlElement document = XmlElement.parse(Uploads.label(member.getKey()), member.getValue());
+            for (MessageKind kind : KINDS) {
+                for (XmlElement message : document.descendants(kind.root())) {
+                    message.required(kind.statement());
+                    for (XmlElement statement : message.all(kind.statement())) {
+                        reader.add(message, statement);
+                    }
+                }
+            }
+        }
+        if (reader.statements.isEmpty()) {
+            throw new UnreadableFileException(Problem.OTHER_MESSAGE, "");
+        }
+        return reader.statements.stream().map(CamtReader::join).toList();
+    }
+
+    /** The file itself, or the XML members of an archive. An archive in an archive may hide statements: refused. */
+    static Map<String, byte[]> documents(byte[] file) throws UnreadableFileException {
+        Uploads.check(file);
+        if (!Uploads.isZip(file)) {
+            return Map.of("", file);
+        }
+        Map<String, byte[]> documents = new TreeMap<>();
+        for (Map.Entry<String, byte[]> member : Uploads.unzip(file).entrySet()) {
+            String name = member.getKey();
+            byte[] content = member.getValue();
+            if (name.matches("(?is).*\\.zip")) {
+                throw new UnreadableFileException(Problem.OTHER_MESSAGE, Uploads.label(name));
+            }
+            String start = new String(content, 0, Math.min(content.length, 2_000), StandardCharsets.ISO_8859_1);
+            boolean isResourceFork = name.matches("(?s)(.*/)?\\._.*");
+            if (!isResourceFork && (name.matches("(?is).*\\.xml") || start.contains("iso:20022"))) {
+                documents.put(name, content);
+            }
+        }
+        return documents;
+    }
+
+    private void add(XmlElement message, XmlElement statement) throws UnreadableFileException {
+        XmlElement paging = statement
+                .first("StmtPgntn", "NtfctnPgntn", "RptPgntn")
+                .or(() -> message.first("GrpHdr/MsgPgntn"))
+                .orElse(statement);
+        int number = Math.max(1, CamtEntries.count(paging.first("PgNb")));
+        Page page = new Page(content(statement), !paging.textAt("LastPgInd").matches("(?i)false|0|no"));
+
+        List<String> key = List.of(
+                statement.name(), page.content().account(), page.content().id());
+        boolean standsAlone = number == 1 && page.last();
+        SortedMap<Integer, Page> pages = standsAlone ? null : paged.get(key);
+        if (pages == null || pages.containsKey(number)) {
+            pages = new TreeMap<>();
+            statements.add(pages);
+            if (!standsAlone) {
+                paged.putIfAbsent(key, pages);
+            }
+        }
+        pages.put(number, page);
+    }
+
+    private static BankStatement content(XmlElement statement) throws UnreadableFileException {
+        String account = CamtEntries.account(statement, "Acct");
+        if (account.isEmpty()) {
+            throw statement.missing("Acct/Id");
+        }
+        List<Balance> balances = new ArrayList<>();
+        for (XmlElement balance : statement.all("Bal")) {
+            String type = balance.textAt("Tp/CdOrPrtry/Cd", "Tp/CdOrPrtry/Prtry", "Tp/Cd");
+            balances.add(new Balance(type, CamtEntries.sum(balance.required("Amt"), CamtEntries.isDebit(balance))));
+        }
+        List<Entry> entries = new ArrayList<>();
+        for (XmlElement entry : statement.all("Ntry")) {
+            entries.add(CamtEntries.entry(entry));
+        }
+        return new BankStatement(statement.place(), statement.textAt("Id"), account, true, balances, entries);
+    }
+
+    private static BankStatement join(SortedMap<Integer, Page> pages) {
+        List<BankStatement> parts = pages.values().stream().map(Page::content).toList();
+        BankStatement first = parts.get(0);
+        return new BankStatement(
+                first.place(),
+                first.id(),
+                first.account(),
+                pages.lastKey() == pages.size() && pages.get(pages.lastKey()).last(),
+                parts.stream().flatMap(part -> part.balances().stream()).toList(),
+                parts.stream().flatMap(part -> part.entries().stream()).toList());
+    }
+}

@@ -1,0 +1,83 @@
+package org.tallystick.application.internal.files;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.tallystick.application.UnreadableFileException;
+import org.xml.sax.Attributes;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** A first pass over a workbook. It refuses what would exhaust fastexcel, and notes the merged cells, which that skips. */
+final class WorkbookSurvey extends DefaultHandler {
+    /** The library allocates a list as long as a cell's column number. */
+    private static final Pattern ADDRESS = Pattern.compile("[A-Z]{1,3}\\d{1,7}");
+
+    private static final Pattern RANGE = Pattern.compile("([A-Z]{1,3}\\d{1,7}):[A-Z]{1,3}(\\d{1,7})");
+
+    /** Parsing a number takes time in the square of its length. Excel's own bound for a cell is 32,767. */
+    private static final int MAX_VALUE_LENGTH = 32_767;
+
+    private final Map<String, String> partOfSheet = new HashMap<>();
+    private final Map<String, Map<String, Integer>> mergedByPart = new HashMap<>();
+    private String part = "";
+    private int valueLength;
+    private boolean isValue;
+    private boolean hasStyles;
+
+    void check(String name, byte[] content) throws UnreadableFileException {
+        part = name;
+        XmlElement.scan(Uploads.label(name), content, this);
+    }
+
+    boolean hasStyles() {
+        return hasStyles;
+    }
+
+    /** The last row of each merged range of a sheet, by the address of the range's first cell. */
+    Map<String, Integer> lastRowsOfMergedCells(String sheetId) {
+        return mergedByPart.getOrDefault(partOfSheet.get(sheetId), Map.of());
+    }
+
+    @Override
+    public void startElement(String uri, String name, String qualified, Attributes attributes) throws SAXException {
+        if (name.equals("v") && !isValue) {
+            isValue = true;
+            valueLength = 0;
+        }
+        hasStyles |= name.equals("styleSheet");
+        if (name.equals("c")) {
+            for (int i = 0; i < attributes.getLength(); i++) {
+                if (attributes.getLocalName(i).equals("r")
+                        && !ADDRESS.matcher(attributes.getValue(i)).matches()) {
+                    throw new SAXException("A cell lies outside the sheet");
+                }
+            }
+        } else if (name.equals("Relationship") && part.endsWith("workbook.xml.rels")) {
+            String target = Objects.toString(attributes.getValue("Target"), "");
+            partOfSheet.put(attributes.getValue("Id"), target.startsWith("/") ? target.substring(1) : "xl/" + target);
+        } else if (name.equals("mergeCell")) {
+            Matcher range = RANGE.matcher(Objects.toString(attributes.getValue("ref"), ""));
+            if (range.matches()) {
+                mergedByPart
+                        .computeIfAbsent(part, key -> new HashMap<>())
+                        .put(range.group(1), Integer.valueOf(range.group(2)));
+            }
+        }
+    }
+
+    @Override
+    public void endElement(String uri, String name, String qualified) {
+        isValue &= !name.equals("v");
+    }
+
+    @Override
+    public void characters(char[] characters, int start, int length) throws SAXException {
+        valueLength += isValue ? length : 0;
+        if (valueLength > MAX_VALUE_LENGTH) {
+            throw new SAXException("A cell is too long");
+        }
+    }
+}

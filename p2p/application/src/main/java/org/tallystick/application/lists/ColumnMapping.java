@@ -1,0 +1,206 @@
+package org.tallystick.application.lists;
+
+import com.anyascii.AnyAscii;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.application.lists.ListSheet.Line;
+
+/**
+ * Which columns of a sheet give which field. It is suggested from the headings, and a person may change it.
+ *
+ * @param headingLine the number of the line with the headings; 0 if there is none
+ * @param sources the columns of each mapped field, by the field's key
+ */
+public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) {
+    private static final int MAX_TITLE_LINES = 30;
+    private static final Pattern UNIT = Pattern.compile("\\([^()]{0,20}[%€/-][^()]{0,20}\\)");
+
+    /** Copies the map, and leaves out fields without columns. */
+    public ColumnMapping {
+        Map<String, List<Source>> copy = new HashMap<>();
+        sources.forEach((key, columns) -> copy.put(key, List.copyOf(columns)));
+        copy.values().removeIf(List::isEmpty);
+        sources = Map.copyOf(copy);
+    }
+
+    /** A column, counted from 0, and the text that joins it to the columns before it. */
+    public record Source(int column, String joiner) {
+        /** Refuses a negative column, and a joiner of more than three characters. */
+        public Source {
+            if (column < 0 || joiner.length() > 3) {
+                throw new IllegalArgumentException("A column is not negative, and a joiner has at most 3 characters");
+            }
+        }
+    }
+
+    /**
+     * A piece of a field that may have a column of its own.
+     *
+     * @param essential the field is not suggested without it
+     * @param headings its synonyms, the best first; case, accents, spaces and punctuation do not matter
+     */
+    public record Piece(boolean essential, String joiner, List<String> headings) {
+        /** Copies the list. */
+        public Piece {
+            headings = List.copyOf(headings);
+        }
+    }
+
+    /** A value that an application wants from each line. */
+    public record ListField(String key, boolean required, List<Piece> pieces) {
+        /** Copies the list. */
+        public ListField {
+            pieces = List.copyOf(pieces);
+        }
+
+        /** A required field of one column. */
+        public static ListField of(String key, String... headings) {
+            return new ListField(key, true, List.of(new Piece(true, " ", List.of(headings))));
+        }
+
+        /** The field {@code name}: one column, or initials, prefix and surname. */
+        public static ListField name() {
+            Piece first = new Piece(false, "", List.of("voorletters", "initials", "voornaam", "first name"));
+            Piece prefix = new Piece(false, " ", List.of("tussenvoegsel", "tussenvoegsels", "voorvoegsel", "prefix"));
+            List<String> surname =
+                    List.of("achternaam", "surname", "last name", "naam ouder", "ouder", "parent", "naam", "name");
+            return new ListField("name", true, List.of(first, prefix, new Piece(true, " ", surname)));
+        }
+
+        /** The field {@code address}: one column, or street, number, addition, postcode and town. */
+        public static ListField address() {
+            return of("address", "straat", "straatnaam", "street", "adres", "address", "woonadres")
+                    .then(" ", "huisnummer", "huisnr", "house number")
+                    .then(" ", "huisletter")
+                    .then(" ", "toevoeging", "huisnummertoevoeging", "toev", "addition")
+                    .then(", ", "postcode", "postal code", "zip", "zip code")
+                    .then(" ", "woonplaats", "plaats", "town", "city");
+        }
+
+        /** The field {@code iban}. */
+        public static ListField iban() {
+            return of(
+                    "iban", "iban", "iban nummer", "rekeningnummer", "bankrekening", "bank account", "account number");
+        }
+
+        /** The field {@code bsn}. */
+        public static ListField bsn() {
+            return of("bsn", "bsn kind", "bsn", "burgerservicenummer", "citizen service number");
+        }
+
+        /** The field {@code born}. */
+        public static ListField born() {
+            return of("born", "geboortedatum kind", "geboortedatum", "geb datum", "geboren", "date of birth", "born");
+        }
+
+        /** This field, which a list may lack. */
+        public ListField optional() {
+            return new ListField(key, false, pieces);
+        }
+
+        /** This field with a further column joined to it, if the list has one. */
+        public ListField then(String joiner, String... headings) {
+            Piece next = new Piece(false, joiner, List.of(headings));
+            return new ListField(
+                    key,
+                    required,
+                    Stream.concat(pieces.stream(), Stream.of(next)).toList());
+        }
+    }
+
+    /**
+     * Takes as headings the one of the first 30 lines that names most fields. A column serves the first field that
+     * names it. A field whose heading stands twice is left for a person to choose.
+     */
+    public static ColumnMapping suggest(ListSheet sheet, List<ListField> fields) {
+        ColumnMapping best = new ColumnMapping(0, Map.of());
+        for (Line line : sheet.lines().stream().limit(MAX_TITLE_LINES).toList()) {
+            List<String> headings =
+                    line.cells().stream().map(ColumnMapping::plain).toList();
+            Set<Integer> taken = new HashSet<>();
+            Map<String, List<Source>> found = new HashMap<>();
+            for (ListField field : fields) {
+                List<Source> columns = find(field, headings, taken);
+                columns.forEach(source -> taken.add(source.column()));
+                found.put(field.key(), columns);
+            }
+            ColumnMapping candidate = new ColumnMapping(line.number(), found);
+            best = candidate.sources.size() > best.sources.size() ? candidate : best;
+        }
+        return best;
+    }
+
+    /** This mapping with other columns for a field; none leaves the field unmapped. */
+    public ColumnMapping with(String key, List<Source> columns) {
+        Map<String, List<Source>> changed = new HashMap<>(sources);
+        changed.put(key, columns);
+        return new ColumnMapping(headingLine, changed);
+    }
+
+    /** The keys of the required fields that have no column. */
+    public List<String> missing(List<ListField> fields) {
+        return fields.stream()
+                .filter(field -> field.required() && !sources.containsKey(field.key()))
+                .map(ListField::key)
+                .toList();
+    }
+
+    /** The lines below the headings, without repetitions of the headings. */
+    public List<Line> dataLines(ListSheet sheet) {
+        List<String> headings = sheet.lines().stream()
+                .filter(line -> line.number() == headingLine)
+                .findFirst()
+                .map(Line::cells)
+                .orElse(List.of());
+        return sheet.lines().stream()
+                .filter(line -> line.number() > headingLine && !line.cells().equals(headings))
+                .toList();
+    }
+
+    /** The text of a field in a line: its filled columns, joined. Empty if the field is not mapped. */
+    public String value(Line line, String key) {
+        StringBuilder value = new StringBuilder();
+        for (Source source : sources.getOrDefault(key, List.of())) {
+            String cell = line.cell(source.column());
+            if (!cell.isEmpty()) {
+                value.append(value.isEmpty() ? "" : source.joiner()).append(cell);
+            }
+        }
+        return value.toString();
+    }
+
+    private static List<Source> find(ListField field, List<String> headings, Set<Integer> taken) {
+        List<Source> columns = new ArrayList<>();
+        for (Piece piece : field.pieces()) {
+            List<Integer> matches = piece.headings().stream()
+                    .map(ColumnMapping::plain)
+                    .map(synonym -> IntStream.range(0, headings.size())
+                            .filter(column -> headings.get(column).equals(synonym) && !taken.contains(column))
+                            .boxed()
+                            .toList())
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
+            if (matches.size() > 1 || (matches.isEmpty() && piece.essential())) {
+                return List.of();
+            }
+            matches.forEach(column -> columns.add(new Source(column, piece.joiner())));
+        }
+        return columns;
+    }
+
+    /** A unit or a format in brackets, as in "Geboortedatum (dd-mm-jjjj)", is left out. */
+    private static String plain(String heading) {
+        return AnyAscii.transliterate(UNIT.matcher(heading).replaceAll(""))
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]", "");
+    }
+}

@@ -1,0 +1,76 @@
+package org.tallystick.application.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.UnreadableFileException.Problem;
+
+/** Makes, finds and damages files for the tests of their readers. */
+public final class SampleFiles {
+    private SampleFiles() {}
+
+    /** Reads a file, and uses what it read. */
+    public interface FileUse {
+        void accept(byte[] file) throws UnreadableFileException;
+    }
+
+    public static byte[] zip(Map<String, String> members) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, String> member : new TreeMap<>(members).entrySet()) {
+                zip.putNextEntry(new ZipEntry(member.getKey()));
+                zip.write(member.getValue().getBytes(UTF_8));
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    /** A file of the folder beside the published vectors; skips the test if it is absent. */
+    public static byte[] input(String name) throws IOException {
+        Path file = Path.of(System.getProperty("tallystick.vectors", "absent"))
+                .resolveSibling("inputs")
+                .resolve(name);
+        assumeTrue(Files.exists(file), "no folder of inputs");
+        return Files.readAllBytes(file);
+    }
+
+    public static void assertRefused(FileUse use, byte[] file, Problem problem) {
+        assertThatThrownBy(() -> use.accept(file))
+                .isInstanceOfSatisfying(
+                        UnreadableFileException.class,
+                        e -> assertThat(e.problem()).isEqualTo(problem));
+    }
+
+    /** Changes a few bytes, from a fixed seed. An unchecked exception fails the test. */
+    public static void fuzz(byte[] original, int rounds, FileUse use) {
+        Random random = new Random(20_022);
+        int refused = 0;
+        for (int round = 0; round < rounds; round++) {
+            byte[] file = original.clone();
+            for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
+                byte other = random.nextBoolean() ? file[random.nextInt(file.length)] : (byte) random.nextInt();
+                file[random.nextInt(file.length)] = other;
+            }
+            try {
+                use.accept(file);
+            } catch (UnreadableFileException e) {
+                refused++;
+            }
+        }
+        assertThat(refused)
+                .as("some damaged files must reach the code behind the parser")
+                .isLessThan(rounds);
+    }
+}

@@ -1,0 +1,35 @@
+package org.tallystick.application.internal.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.fuzz;
+import static org.tallystick.application.internal.files.SampleFiles.zip;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.UnreadableFileException.Problem;
+
+class UploadsTest {
+    @Test
+    void boundsAllMembersTogether() throws IOException {
+        String half = " ".repeat(Uploads.MAX_BYTES / 2 + 1);
+        assertRefused(Uploads::unzip, zip(Map.of("a", half, "b", half)), Problem.TOO_LARGE);
+    }
+
+    @Test
+    void refusesAnArchiveThatIsCutOff() throws IOException {
+        assertRefused(Uploads::unzip, Arrays.copyOf(zip(Map.of("a", "text")), 40), Problem.DAMAGED);
+    }
+
+    @Test
+    void neverGivesOtherBytesThanWerePacked() throws IOException {
+        fuzz(
+                zip(Map.of("a", "250.90")),
+                300,
+                file -> assertThat(Uploads.unzip(file).values())
+                        .allMatch(content -> new String(content, UTF_8).equals("250.90")));
+    }
+}

@@ -1,0 +1,65 @@
+package org.tallystick.application.lists;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.tallystick.application.internal.files.SampleFiles.input;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.lists.ColumnMapping.ListField;
+import org.tallystick.application.lists.ColumnMapping.Source;
+import org.tallystick.application.lists.ListSheet.Line;
+
+class ColumnMappingTest {
+    private static final List<ListField> FIELDS = List.of(
+            ListField.name(),
+            ListField.address(),
+            ListField.iban(),
+            ListField.bsn().optional(),
+            ListField.born());
+
+    @Test
+    void findsHeadingsBelowTitlesAndJoinsColumns() throws Exception {
+        String headings = "Surname;Initials;Tussenvoegsel;Plaats;Straat;Huisnr.;Toev.;Postcode;Geb. datum (dd-mm-jj)\n";
+        ListSheet sheet = sheet("Export\n\n" + headings + "Dam;A.;van;Ee;Weg;1;;9999 ZZ;1-2-15\n" + headings);
+        ColumnMapping mapping = ColumnMapping.suggest(sheet, FIELDS);
+        assertThat(mapping.missing(FIELDS)).containsExactly("iban");
+        assertThat(mapping.dataLines(sheet)).extracting(Line::number).containsExactly(4);
+        Line line = mapping.dataLines(sheet).get(0);
+        assertThat(mapping.value(line, "name")).isEqualTo("A. van Dam");
+        assertThat(mapping.value(line, "address")).isEqualTo("Weg 1, 9999 ZZ Ee");
+    }
+
+    @Test
+    void leavesADoubleHeadingToAPerson() throws Exception {
+        ListSheet sheet = sheet("Naam;IBAN;IBAN;Postcode\nA;first;second;9999 ZZ");
+        ColumnMapping mapping = ColumnMapping.suggest(sheet, FIELDS);
+        assertThat(mapping.missing(FIELDS)).containsExactly("address", "iban", "born");
+        assertThat(mapping.with("iban", List.of(new Source(2, "")))
+                        .value(sheet.lines().get(1), "iban"))
+                .isEqualTo("second");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "postcode-in-own-column.csv,2,0",
+        "address-in-four-columns.csv,1,0",
+        "no-iban-column.csv,1,1",
+        "workbook.xlsx,1,0"
+    })
+    void readsTheWholeAddressOfTheSampleLists(String name, int houseNumber, int missing) throws Exception {
+        ListSheet sheet = ListSheet.read(input("lists/" + name)).get(0);
+        ColumnMapping mapping = ColumnMapping.suggest(sheet, FIELDS);
+        assertThat(mapping.missing(FIELDS)).hasSize(missing);
+        assertThat(mapping.dataLines(sheet))
+                .extracting(line -> mapping.value(line, "address"))
+                .containsExactly("Proefweg " + houseNumber + ", 9999 ZZ Kerfstede");
+    }
+
+    private static ListSheet sheet(String csv) throws UnreadableFileException {
+        return ListSheet.read(csv.getBytes(UTF_8)).get(0);
+    }
+}

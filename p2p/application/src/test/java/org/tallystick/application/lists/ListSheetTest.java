@@ -1,0 +1,115 @@
+package org.tallystick.application.lists;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.fuzz;
+import static org.tallystick.application.internal.files.SampleFiles.zip;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.application.UnreadableFileException.Problem;
+import org.tallystick.application.lists.ListSheet.Line;
+
+class ListSheetTest {
+    private static final String ROWS = """
+            <row r="2"><c r="A2" t="inlineStr"><is><t>Zoë</t></is></c><c r="B2" s="1"><v>42036.5</v></c>
+            <c r="C2" s="2"><v>1.0500000000000001</v></c><c r="D2" s="3"><v>12345672</v></c>
+            <c r="F2"><v>1.2E+8</v></c></row>
+            <row r="3" hidden="1"><c r="B3" s="1"><f>B2+1</f><v>42037</v></c><c r="C3" t="e"><v>#REF!</v></c>
+            <c r="D3"><f>1+1</f></c><c r="E3"><v>1E+999999999</v></c></row>""";
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,;", "UTF-16,'\t'", "UTF-16LE,|", "UTF-16BE,;", "windows-1252,','"})
+    void readsEachEncodingAndSeparator(String encoding, String separator) throws Exception {
+        String csv = "List, of May\r\n\r\na~b~c\r\nZoë~\"x;\n\"\"y\"\"\"~=\"007\"\r\n~~\r\n".replace("~", separator);
+        assertThat(ListSheet.read(csv.getBytes(Charset.forName(encoding)))
+                        .get(0)
+                        .lines())
+                .hasSize(3)
+                .endsWith(new Line(4, false, List.of("Zoë", "x; \"y\"", "007")));
+    }
+
+    @Test
+    void obeysADeclaredSeparatorAndMendsGarbledLetters() throws Exception {
+        assertThat(ListSheet.read("\uFEFFsep=:\nZoÃ«: a;b\u202e;c ".getBytes(UTF_8))
+                        .get(0)
+                        .lines())
+                .containsExactly(new Line(1, false, List.of("Zoë", "a;b;c")));
+    }
+
+    @Test
+    void readsCellsAsTheWorkbookShowsThem() throws Exception {
+        List<ListSheet> sheets = ListSheet.read(workbook(false, ROWS));
+        assertThat(sheets).extracting(ListSheet::name).containsExactly("Shown", "Old");
+        assertThat(sheets.get(0).lines())
+                .containsExactly(
+                        new Line(2, false, List.of("Zoë", "2015-02-01", "105%", "012345672", "", "120000000")),
+                        new Line(3, true, List.of("Zoë", "2015-02-02", "#N/A", "#N/A", "#N/A")));
+        assertThat(ListSheet.read(workbook(true, ROWS)).get(0).lines().get(0).cell(1))
+                .isEqualTo("2019-02-02");
+    }
+
+    @Test
+    void namesWhatItCannotRead() throws IOException {
+        byte[] xls = {(byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0};
+        assertRefused(ListSheet::read, xls, Problem.OLD_OR_PROTECTED_EXCEL);
+        assertRefused(ListSheet::read, zip(Map.of("content.xml", "<a/>")), Problem.OPEN_DOCUMENT);
+        assertRefused(ListSheet::read, "%PDF-1.7".getBytes(UTF_8), Problem.PDF);
+        assertRefused(ListSheet::read, "<html>".getBytes(UTF_8), Problem.NOT_A_LIST);
+        assertRefused(ListSheet::read, ";;\n".getBytes(UTF_8), Problem.EMPTY);
+        assertThatThrownBy(() -> ListSheet.read("a;b\nc;\"d\ne;f".getBytes(UTF_8)))
+                .hasMessage("OPEN_QUOTE at :2");
+    }
+
+    @Test
+    void refusesSmallWorkbooksThatWouldFillTheMemory() throws IOException {
+        assertRefused(ListSheet::read, workbook(false, "<row><c r='ZZZZZZ1'/></row>"), Problem.TOO_LARGE);
+        String longNumber = "<row><c><v>" + "9".repeat(40_000) + "</v></c></row>";
+        assertRefused(ListSheet::read, workbook(false, longNumber), Problem.TOO_LARGE);
+    }
+
+    @Test
+    void survivesDamagedLists() {
+        fuzz("sep=;\nNaam;BSN\n\"A;\";1-feb-15\n12,50;00-00-2015".getBytes(UTF_8), 1_000, file -> {
+            for (Line line : ListSheet.read(file).get(0).lines()) {
+                CellValues.date(line.cell(1), LocalDate.of(2027, 1, 1));
+                CellValues.cents(line.cell(0));
+            }
+        });
+        fuzz(ROWS.getBytes(UTF_8), 150, rows -> ListSheet.read(workbook(false, new String(rows, UTF_8))));
+    }
+
+    private static byte[] workbook(boolean from1904, String rows) {
+        String type = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
+        String relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+        Map<String, String> parts = new HashMap<>();
+        parts.put("[Content_Types].xml", """
+                <Types><Override PartName="/xl/workbook.xml" ContentType="~sheet.main+xml"/>
+                <Override PartName="/xl/styles.xml" ContentType="~styles+xml"/></Types>""".replace("~", type));
+        parts.put("xl/_rels/workbook.xml.rels", """
+                <Relationships><Relationship Id="a" Type="~/worksheet" Target="s.xml"/></Relationships>
+                """.replace("~", relations));
+        parts.put("xl/workbook.xml", """
+                <workbook xmlns:r="%s"><workbookPr date1904="%s"/><sheets>
+                <sheet name="Old" sheetId="1" state="hidden" r:id="a"/><sheet name="Shown" sheetId="2" r:id="a"/>
+                </sheets></workbook>""".formatted(relations, from1904 ? "1" : "0"));
+        parts.put("xl/styles.xml", """
+                <styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000000"/></numFmts><cellXfs>
+                <xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="9"/><xf numFmtId="164"/></cellXfs></styleSheet>""");
+        parts.put("xl/s.xml", "<worksheet><sheetData>" + rows + "</sheetData><mergeCell ref='A2:A3'/></worksheet>");
+        try {
+            return zip(parts);
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
