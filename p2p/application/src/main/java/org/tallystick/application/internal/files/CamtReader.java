@@ -34,7 +34,7 @@ public final class CamtReader {
     public static List<BankStatement> read(byte[] file) throws UnreadableFileException {
         CamtReader reader = new CamtReader();
         for (Map.Entry<String, byte[]> member : documents(file).entrySet()) {
-            XmlElement document = XmlElement.parse(Uploads.label(member.getKey()), member.getValue());
+            XmlElement document = XmlElement.parse(UploadedBytes.label(member.getKey()), member.getValue());
             for (MessageKind kind : KINDS) {
                 for (XmlElement message : document.descendants(kind.root())) {
                     message.required(kind.statement());
@@ -52,16 +52,16 @@ public final class CamtReader {
 
     /** The file itself, or the XML members of an archive. An archive in an archive may hide statements: refused. */
     static Map<String, byte[]> documents(byte[] file) throws UnreadableFileException {
-        Uploads.check(file);
-        if (!Uploads.isZip(file)) {
+        UploadedBytes.check(file);
+        if (!UploadedBytes.isZip(file)) {
             return Map.of("", file);
         }
         Map<String, byte[]> documents = new TreeMap<>();
-        for (Map.Entry<String, byte[]> member : Uploads.unzip(file).entrySet()) {
+        for (Map.Entry<String, byte[]> member : UploadedBytes.unzip(file).entrySet()) {
             String name = member.getKey();
             byte[] content = member.getValue();
             if (name.matches("(?is).*\\.zip")) {
-                throw new UnreadableFileException(Problem.OTHER_MESSAGE, Uploads.label(name));
+                throw new UnreadableFileException(Problem.OTHER_MESSAGE, UploadedBytes.label(name));
             }
             String start = new String(content, 0, Math.min(content.length, 2_000), StandardCharsets.ISO_8859_1);
             boolean isResourceFork = name.matches("(?s)(.*/)?\\._.*");

@@ -83,7 +83,7 @@ final class CsvReader {
 
     /** UTF-16 by its mark or its zero bytes; else each line as UTF-8 or Windows-1252, since lists get pasted together. */
     private static String decode(byte[] file) {
-        if (Uploads.startsWith(file, 0xff, 0xfe) || Uploads.startsWith(file, 0xfe, 0xff)) {
+        if (UploadedBytes.startsWith(file, 0xff, 0xfe) || UploadedBytes.startsWith(file, 0xfe, 0xff)) {
             return new String(file, StandardCharsets.UTF_16);
         }
         if (file.length >= 4 && file[1] == 0 && file[3] == 0) {
@@ -95,7 +95,7 @@ final class CsvReader {
         StringBuilder text = new StringBuilder();
         new String(file, StandardCharsets.ISO_8859_1).lines().forEach(line -> {
             byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
-            text.append(Uploads.utf8(bytes).orElseGet(() -> new String(bytes, Uploads.WINDOWS_1252)))
+            text.append(UploadedBytes.utf8(bytes).orElseGet(() -> new String(bytes, UploadedBytes.WINDOWS_1252)))
                     .append('\n');
         });
         return text.toString();

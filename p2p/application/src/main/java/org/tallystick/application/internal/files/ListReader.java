@@ -28,13 +28,13 @@ public final class ListReader {
 
     /** See {@link ListSheet#read}. */
     public static List<ListSheet> read(byte[] file) throws UnreadableFileException {
-        Uploads.check(file);
-        if (Uploads.startsWith(file, 0xd0, 0xcf, 0x11, 0xe0)) {
+        UploadedBytes.check(file);
+        if (UploadedBytes.startsWith(file, 0xd0, 0xcf, 0x11, 0xe0)) {
             throw new UnreadableFileException(Problem.OLD_OR_PROTECTED_EXCEL, "");
         }
         ListReader reader = new ListReader();
-        if (Uploads.isZip(file)) {
-            WorkbookReader.read(Uploads.unzip(file), reader);
+        if (UploadedBytes.isZip(file)) {
+            WorkbookReader.read(UploadedBytes.unzip(file), reader);
         } else {
             CsvReader.read(file, reader);
         }
@@ -50,7 +50,7 @@ public final class ListReader {
     void addLine(int number, boolean hidden, List<String> cells) throws UnreadableFileException {
         cellCount += cells.size();
         characterCount += cells.stream().mapToLong(String::length).sum();
-        if (cellCount > MAX_CELLS || characterCount > Uploads.MAX_BYTES || lineCount > MAX_LINES) {
+        if (cellCount > MAX_CELLS || characterCount > UploadedBytes.MAX_BYTES || lineCount > MAX_LINES) {
             throw new UnreadableFileException(Problem.TOO_LARGE, ":" + number);
         }
         List<String> cleaned = cells.stream().map(ListReader::clean).toList();
@@ -69,10 +69,10 @@ public final class ListReader {
 
     /** Also mends UTF-8 that an earlier program has read as Windows-1252. */
     private static String clean(String cell) {
-        byte[] bytes = cell.getBytes(Uploads.WINDOWS_1252);
+        byte[] bytes = cell.getBytes(UploadedBytes.WINDOWS_1252);
         boolean mayBeGarbled = bytes.length != cell.getBytes(StandardCharsets.UTF_8).length
-                && new String(bytes, Uploads.WINDOWS_1252).equals(cell);
-        String text = mayBeGarbled ? Uploads.utf8(bytes).orElse(cell) : cell;
+                && new String(bytes, UploadedBytes.WINDOWS_1252).equals(cell);
+        String text = mayBeGarbled ? UploadedBytes.utf8(bytes).orElse(cell) : cell;
         String visible = INVISIBLE.matcher(text).replaceAll("");
         return Normalizer.normalize(SPACES.matcher(visible).replaceAll(" ").strip(), Normalizer.Form.NFC);
     }

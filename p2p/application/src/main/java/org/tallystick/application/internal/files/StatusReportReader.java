@@ -18,7 +18,7 @@ public final class StatusReportReader {
         List<Rejected> rejections = new ArrayList<>();
         boolean hasReport = false;
         for (Map.Entry<String, byte[]> member : CamtReader.documents(file).entrySet()) {
-            XmlElement document = XmlElement.parse(Uploads.label(member.getKey()), member.getValue());
+            XmlElement document = XmlElement.parse(UploadedBytes.label(member.getKey()), member.getValue());
             for (XmlElement report : document.descendants("CstmrPmtStsRpt")) {
                 rejections.addAll(rejections(report));
                 hasReport = true;

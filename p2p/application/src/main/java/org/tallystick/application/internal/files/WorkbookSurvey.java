@@ -29,7 +29,7 @@ final class WorkbookSurvey extends DefaultHandler {
 
     void check(String name, byte[] content) throws UnreadableFileException {
         part = name;
-        XmlElement.scan(Uploads.label(name), content, this);
+        XmlElement.scan(UploadedBytes.label(name), content, this);
     }
 
     boolean hasStyles() {

@@ -65,8 +65,9 @@ record XmlElement(String name, String file, int line, String currency, String te
         if (declaresOther || start.indexOf(0) >= 0) {
             return new InputSource(new ByteArrayInputStream(bytes));
         }
-        byte[] body = Uploads.startsWith(bytes, 0xef, 0xbb, 0xbf) ? Arrays.copyOfRange(bytes, 3, bytes.length) : bytes;
-        String text = Uploads.utf8(body).orElseGet(() -> new String(body, Uploads.WINDOWS_1252));
+        byte[] body =
+                UploadedBytes.startsWith(bytes, 0xef, 0xbb, 0xbf) ? Arrays.copyOfRange(bytes, 3, bytes.length) : bytes;
+        String text = UploadedBytes.utf8(body).orElseGet(() -> new String(body, UploadedBytes.WINDOWS_1252));
         return new InputSource(new StringReader(text.trim()));
     }
 

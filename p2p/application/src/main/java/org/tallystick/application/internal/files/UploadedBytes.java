@@ -19,14 +19,14 @@ import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
 /** Recognises and unpacks uploaded bytes, in memory and within bounds. */
-public final class Uploads {
+public final class UploadedBytes {
     /** The bound of a file, and of all members of an archive together. */
     public static final int MAX_BYTES = 32 << 20;
 
     public static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
     private static final int MAX_MEMBERS = 2_000;
 
-    private Uploads() {}
+    private UploadedBytes() {}
 
     /** Refuses what no reader takes: nothing, too much, or a PDF. */
     public static void check(byte[] file) throws UnreadableFileException {

@@ -12,16 +12,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.UnreadableFileException.Problem;
 
-class UploadsTest {
+class UploadedBytesTest {
     @Test
     void boundsAllMembersTogether() throws IOException {
-        String half = " ".repeat(Uploads.MAX_BYTES / 2 + 1);
-        assertRefused(Uploads::unzip, zip(Map.of("a", half, "b", half)), Problem.TOO_LARGE);
+        String half = " ".repeat(UploadedBytes.MAX_BYTES / 2 + 1);
+        assertRefused(UploadedBytes::unzip, zip(Map.of("a", half, "b", half)), Problem.TOO_LARGE);
     }
 
     @Test
     void refusesAnArchiveThatIsCutOff() throws IOException {
-        assertRefused(Uploads::unzip, Arrays.copyOf(zip(Map.of("a", "text")), 40), Problem.DAMAGED);
+        assertRefused(UploadedBytes::unzip, Arrays.copyOf(zip(Map.of("a", "text")), 40), Problem.DAMAGED);
     }
 
     @Test
@@ -29,7 +29,7 @@ class UploadsTest {
         fuzz(
                 zip(Map.of("a", "250.90")),
                 300,
-                file -> assertThat(Uploads.unzip(file).values())
+                file -> assertThat(UploadedBytes.unzip(file).values())
                         .allMatch(content -> new String(content, UTF_8).equals("250.90")));
     }
 }
