@@ -16,6 +16,7 @@ function readVectors(file) {
 }
 
 export const VECTORS = readVectors('v1.txt');
+export const ORDER_VECTORS = readVectors('orders.txt');
 export const KEY_PROOFS = readVectors('key-proofs.txt');
 
 /** Each has the words of a line of fields.txt, which that file explains. */

@@ -40,6 +40,17 @@ public interface AccountClient {
      */
     CompletableFuture<CallResult<BatchContract.Answers>> callAll(List<? extends Call<?>> calls, Duration validFor);
 
+    /**
+     * Makes calls one after another, each in a transaction of its own, without waiting for each: up to 128 are under way in
+     * one lane. This is how the steps of an order are sent.
+     *
+     * <p>The results end with the first call that does not succeed. Those that were under way behind it may still be executed,
+     * so each call must itself check that its turn has come. None is signed a second time.
+     *
+     * @return fails with {@link SubmitException} when no lane is free in time; earlier calls may have been executed
+     */
+    <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls);
+
     /** Calls a contract, with a validity of 60 seconds. */
     CompletableFuture<SubmitResult> call(ContractId contract, Bytes call);
 

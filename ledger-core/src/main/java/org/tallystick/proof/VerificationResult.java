@@ -9,9 +9,11 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
@@ -51,33 +53,49 @@ public sealed interface VerificationResult {
 
         /**
          * All calls of a contract that are proven to have succeeded, in order; a batch can have several. A call that was due
-         * had {@link BatchContract#KEEPER} as its sender, and not the sender of its transaction.
+         * had {@link BatchContract#KEEPER} as its sender, and not the sender of its transaction. The step of an order
+         * had its office as the sender, and counts only if it has taken effect.
          */
         public List<Call<?>> calls(RecordContract contract) throws MalformedException {
             List<Call<?>> calls = new ArrayList<>();
             for (Claim claim : proof.claims()) {
-                if (claim instanceof Claim.Included included
-                        && hasSucceeded(
-                                TransactionCodec.id(included.transaction().body()))) {
+                if (claim instanceof Claim.Included included) {
                     Transaction body = included.transaction().body();
-                    if (body.contract().equals(contract.id())) {
-                        calls.add(contract.codec().call(body.call()));
-                    }
-                    for (BatchContract.Part part : BatchContract.partsOf(body)) {
-                        if (part.contract().equals(contract.id().name())) {
-                            calls.add(contract.codec().call(part.call()));
-                        }
+                    Optional<Outcome> success = successOf(TransactionCodec.id(body));
+                    if (success.isPresent()) {
+                        calls.addAll(callsIn(body, success.get(), contract));
                     }
                 }
             }
             return calls;
         }
 
-        private boolean hasSucceeded(Hash transaction) {
-            return proof.claims().stream()
-                    .anyMatch(claim -> claim instanceof Claim.Ended ended
-                            && ended.receipt().transactionId().equals(transaction)
-                            && ended.receipt().succeeded());
+        private static List<Call<?>> callsIn(Transaction body, Outcome success, RecordContract contract)
+                throws MalformedException {
+            List<Call<?>> calls = new ArrayList<>();
+            if (body.contract().equals(contract.id())) {
+                calls.add(contract.codec().call(body.call()));
+            }
+            boolean isStepWithEffect =
+                    !ApprovalsContract.answersOf(body, success).isEmpty();
+            for (BatchContract.Part part :
+                    isStepWithEffect ? ApprovalsContract.partsOf(body) : BatchContract.partsOf(body)) {
+                if (part.contract().equals(contract.id().name())) {
+                    calls.add(contract.codec().call(part.call()));
+                }
+            }
+            return calls;
+        }
+
+        private Optional<Outcome> successOf(Hash transaction) {
+            for (Claim claim : proof.claims()) {
+                if (claim instanceof Claim.Ended ended
+                        && ended.receipt().transactionId().equals(transaction)
+                        && ended.receipt().succeeded()) {
+                    return Optional.of(ended.receipt().outcome());
+                }
+            }
+            return Optional.empty();
         }
 
         /**

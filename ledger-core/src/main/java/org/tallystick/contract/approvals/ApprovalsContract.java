@@ -307,7 +307,7 @@ public final class ApprovalsContract extends RecordContract {
     /** A step has taken effect; the events before this one in the receipt are its own. The order is done when none is left. */
     @Label(in = "en", value = "A step of the order {order} was carried out; {left} to go.")
     @Label(in = "nl", value = "Een stap van de opdracht {order} is uitgevoerd; nog {left} te gaan.")
-    public record StepDone(Hash order, int index, int left) implements Event {}
+    public record StepDone(Hash order, int index, int left, AccountId office) implements Event {}
 
     /** A step has reverted, and had no effect. The order goes on; it is done when none is left. */
     @Label(in = "en", value = "A step of the order {order} had no effect ({failure.code}); {left} to go.")
@@ -387,6 +387,8 @@ public final class ApprovalsContract extends RecordContract {
     /** Has no settings. */
     public ApprovalsContract() {
         super(ID.name(), 1);
+        labels("en", ApprovalsLabels.ENGLISH);
+        labels("nl", ApprovalsLabels.DUTCH);
         StateMap<Hash, Order> orders = table("orders", Hash.class, Order.class);
         StateMap<Enrolment, EnrolledAs> enrolments = table("enrolments", Enrolment.class, EnrolledAs.class);
         StateMap<StepOfOrder, StepFailure> failures = table("failures", StepOfOrder.class, StepFailure.class);
@@ -413,22 +415,22 @@ public final class ApprovalsContract extends RecordContract {
         return OrderHashes.chainOf(steps).get(0);
     }
 
-    /** The calls that carry out an order, in the sequence in which they must be sent. Throws as {@link #hashOf}. */
+    /** The calls that carry out an order, for {@code AccountClient.callInOrder}. Throws as {@link #hashOf}. */
     public static List<Run> runsOf(Hash order, List<Step> steps) {
         return OrderHashes.runsOf(order, steps);
     }
 
-    /** The calls of the step that a transaction asks for; none unless it is a {@link Run}. */
+    /** The calls of the step that a transaction asks for; none unless it is a {@link Run}. They may have had no effect. */
     public static List<Part> partsOf(Transaction body) {
         return runIn(body).map(run -> run.step().calls()).orElse(List.of());
     }
 
-    /** How the step of a transaction has ended; empty unless that is a {@link Run} which has succeeded. */
-    public static Optional<StepResult> resultOf(Transaction body, Outcome outcome) throws MalformedException {
+    /** The encoded answer to each of {@link #partsOf}; none unless the step has taken effect. */
+    public static List<Bytes> answersOf(Transaction body, Outcome outcome) throws MalformedException {
         Optional<Run> run = runIn(body);
         return run.isPresent() && outcome instanceof Outcome.Succeeded succeeded
-                ? Optional.of(CODEC.answer(run.get(), succeeded.result()))
-                : Optional.empty();
+                ? CODEC.answer(run.get(), succeeded.result()).answers()
+                : List.of();
     }
 
     private static Optional<Run> runIn(Transaction body) {

@@ -67,7 +67,7 @@ record StepRules(OrderBook book, StateMap<StepOfOrder, StepFailure> failures) {
             context.emit(new StepFailed(
                     run.order(), run.index(), left, result.failure().get()));
         } else {
-            context.emit(new StepDone(run.order(), run.index(), left));
+            context.emit(new StepDone(run.order(), run.index(), left, office));
         }
         return result;
     }

@@ -19,7 +19,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Transaction;
 
 /**
- * The lanes of all accounts that one ledger signs for. A lane carries one transaction at a time: until its outcome is known
+ * The lanes of all accounts that one ledger signs for. A lane carries one transaction, or one run of them, at a time:
+ * until its outcome is known
  * here, the chain has used its sequence number, or its validity has passed. Calls that find no free lane wait in order.
  *
  * <p>Of several transactions with the same lane and sequence number at most one becomes final. So a lane that is reused too

@@ -2,6 +2,7 @@ package org.tallystick.internal.query;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +38,7 @@ public record SigningAccountClient(
         implements AccountClient {
     private static final Duration VALID_FOR = Duration.ofSeconds(60);
     private static final Duration RETRY = Duration.ofMillis(500);
+    private static final int MAX_UNDER_WAY = 128; // in one lane; well below what a mempool takes of one sender
 
     public SigningAccountClient {
         signers = List.copyOf(signers);
@@ -73,9 +75,64 @@ public record SigningAccountClient(
         return afterDeposits(all, send).thenApply(result -> CallResult.ofAll(result, all, ledger.state()));
     }
 
+    @Override
+    public <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls) {
+        return callInOrder(List.copyOf(calls), new ArrayList<>());
+    }
+
+    /** Sends the next of the calls that have no result yet, and goes on while all succeed. */
+    private <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<Call<R>> calls, List<CallResult<R>> results) {
+        if (results.size() == calls.size()) {
+            return CompletableFuture.completedFuture(List.copyOf(results));
+        }
+        List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + MAX_UNDER_WAY));
+        List<Call<?>> untyped = List.copyOf(next);
+        return afterDeposits(untyped, () -> signInOneLane(untyped))
+                .thenCompose(signed -> submitInOrder(next, signed, results))
+                .thenCompose(allSucceeded -> allSucceeded
+                        ? callInOrder(calls, results)
+                        : CompletableFuture.completedFuture(List.copyOf(results)));
+    }
+
+    private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
+        long validUntil = lanes.validUntil(VALID_FOR);
+        return lanes.take(id, validUntil).thenApply(slot -> {
+            try {
+                long first = slot.sequence;
+                List<SignedTransaction> signed = new ArrayList<>();
+                for (Call<?> call : calls) {
+                    ContractCodec codec = ledger.state().codec(call.getClass());
+                    signed.add(signAt(slot.lane, first + signed.size(), codec.id(), codec.encode(call), validUntil));
+                }
+                slot.sequence = first + calls.size() - 1; // the lane is taken until the last of them has ended
+                return signed;
+            } catch (RuntimeException | Error e) {
+                lanes.release(slot);
+                throw e;
+            }
+        });
+    }
+
+    /** Submits all at once, and adds their results up to the first that is no success. Answers whether all have succeeded. */
+    private <R> CompletableFuture<Boolean> submitInOrder(
+            List<Call<R>> calls, List<SignedTransaction> signed, List<CallResult<R>> results) {
+        CompletableFuture<Boolean> soFar = CompletableFuture.completedFuture(true);
+        for (int i = 0; i < calls.size(); i++) {
+            Call<R> call = calls.get(i);
+            CompletableFuture<SubmitResult> submitted = submitUntilKnown(signed.get(i));
+            soFar = soFar.thenCompose(allSucceeded -> !allSucceeded
+                    ? CompletableFuture.completedFuture(false)
+                    : submitted.thenApply(result -> {
+                        results.add(new CallResult<>(result, call, ledger.state()));
+                        return result instanceof SubmitResult.Final done
+                                && done.receipt().succeeded();
+                    }));
+        }
+        return soFar;
+    }
+
     /** A call with attachments can be encoded only when they are deposited. */
-    private CompletableFuture<SubmitResult> afterDeposits(
-            List<Call<?>> calls, Supplier<CompletableFuture<SubmitResult>> send) {
+    private <T> CompletableFuture<T> afterDeposits(List<Call<?>> calls, Supplier<CompletableFuture<T>> send) {
         Set<Attachment<?>> attached = new LinkedHashSet<>(); // several calls may name the same one
         for (Call<?> call : calls) {
             ledger.state().codec(call.getClass()).attachments(call).forEach(entry -> attached.add(entry.getKey()));
@@ -112,18 +169,22 @@ public record SigningAccountClient(
     private CompletableFuture<SignedTransaction> sign(ContractId contract, Bytes call, long validUntil) {
         return lanes.take(id, validUntil).thenApply(slot -> {
             try {
-                Transaction body = Transaction.builder(ledger.chainId(), id)
-                        .place(slot.lane, slot.sequence)
-                        .validUntil(Instant.ofEpochMilli(validUntil))
-                        .call(contract, call)
-                        .resourceLimit(lanes.oneOf(ledger.config().parameters().maxResourceLimit()))
-                        .build();
-                return TransactionCodec.sign(body, signers);
+                return signAt(slot.lane, slot.sequence, contract, call, validUntil);
             } catch (RuntimeException | Error e) {
                 lanes.release(slot);
                 throw e;
             }
         });
+    }
+
+    private SignedTransaction signAt(int lane, long sequence, ContractId contract, Bytes call, long validUntil) {
+        Transaction body = Transaction.builder(ledger.chainId(), id)
+                .place(lane, sequence)
+                .validUntil(Instant.ofEpochMilli(validUntil))
+                .call(contract, call)
+                .resourceLimit(lanes.oneOf(ledger.config().parameters().maxResourceLimit()))
+                .build();
+        return TransactionCodec.sign(body, signers);
     }
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {

@@ -343,8 +343,7 @@ public final class ContractBench {
         ApprovalsContract.StepResult result = authority.order(office, List.of(calls));
         if (result.failure().isPresent()) {
             ApprovalsContract.StepFailure failure = result.failure().get();
-            throw typed(failure.reverted(), new ContractRevert(failure.code(), failure.code()))
-                    .inCall(failure.call());
+            throw typed(failure.reverted(), failure.code()).inCall(failure.call());
         }
         return decoded(() -> new BatchContract.Answers(List.of(calls), contracts::codecOf, result.answers()));
     }
@@ -354,7 +353,7 @@ public final class ContractBench {
         BenchRun run = run(chain.sign(sender, contract, call));
         Outcome outcome = run.receipt().outcome();
         if (outcome instanceof Outcome.Reverted reverted) {
-            throw typed(reverted, run.thrown().orElseThrow());
+            throw typed(reverted, run.thrown().map(Throwable::getMessage).orElse(reverted.code()));
         } else if (outcome instanceof Outcome.Failed failed) {
             String why = run.thrown().map(thrown -> ", " + thrown).orElse("");
             throw new IllegalStateException(
@@ -399,17 +398,17 @@ public final class ContractBench {
         try {
             return chain.query(contract, request);
         } catch (ContractRevert e) {
-            throw typed(new Outcome.Reverted(e.contract().orElse(contract), e.code(), e.values()), e);
+            throw typed(new Outcome.Reverted(e.contract().orElse(contract), e.code(), e.values()), e.getMessage());
         }
     }
 
     /** The exception for a revert, with its reason in the test's own classes if they have it. */
-    private ContractRevert typed(Outcome.Reverted reverted, Throwable thrown) {
+    private ContractRevert typed(Outcome.Reverted reverted, String message) {
         Optional<ContractCodec> codec =
                 contracts.codecOf(reverted.contract()).filter(own -> own.knows(reverted.code()));
         ContractRevert revert = codec.isPresent()
                 ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
-                : new ContractRevert(reverted.code(), String.valueOf(thrown.getMessage()));
+                : new ContractRevert(reverted.code(), message);
         return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
     }
 

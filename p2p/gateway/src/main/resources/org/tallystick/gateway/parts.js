@@ -2,7 +2,20 @@
 
 export { actionButton, download, live, output, problem, refresh } from './js/page/actions.js';
 export { barChart, lineChart, svg } from './js/page/charts.js';
-export { badge, card, commas, disclosure, el, facts, fill, lines, link, note, short, table } from './js/page/elements.js';
+export {
+  badge,
+  card,
+  commas,
+  disclosure,
+  el,
+  facts,
+  fill,
+  lines,
+  link,
+  note,
+  short,
+  table,
+} from './js/page/elements.js';
 export { duration, number, time } from './js/page/formats.js';
 export { session, storedTrust } from './js/page/session.js';
 export { fields, sentence, show, story, title } from './js/page/values.js';

@@ -7,6 +7,7 @@ export { connect } from './js/client/client.js';
 export { LedgerError, safeText } from './js/client/errors.js';
 export { readCheckpoint, readGenesis } from './js/client/genesis.js';
 export { Key, accountOf, contractAccount } from './js/client/keys.js';
+export { hashOfSteps, officeAccount } from './js/client/orders.js';
 export { verifyProof } from './js/client/proofs.js';
 export { signStatement, signTransaction, verifyStatement } from './js/client/signing.js';
 export { decode, decodeCall, encode, encodeCall } from './js/client/values.js';
@@ -18,6 +19,8 @@ export { decode, decodeCall, encode, encodeCall } from './js/client/values.js';
 /** @typedef {import('./js/client/genesis.js').Checkpoint} Checkpoint */
 /** @typedef {import('./js/client/genesis.js').Config} Config */
 /** @typedef {import('./js/client/genesis.js').Genesis} Genesis */
+/** @typedef {import('./js/client/orders.js').ReadOrder} ReadOrder */
+/** @typedef {import('./js/client/orders.js').Step} Step */
 /** @typedef {import('./js/client/proofs.js').Proof} Proof */
 /** @typedef {import('./js/client/proofs.js').Trust} Trust */
 /** @typedef {import('./js/client/signing.js').SignedStatement} SignedStatement */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
@@ -138,7 +139,9 @@ final class ProofReport {
 
     private void transaction(Claim.Included included) {
         Transaction body = included.transaction().body();
-        List<BatchContract.Part> parts = BatchContract.partsOf(body);
+        List<BatchContract.Part> parts = body.contract().equals(ApprovalsContract.ID)
+                ? ApprovalsContract.partsOf(body)
+                : BatchContract.partsOf(body);
         String call = parts.isEmpty() ? call(body.contract().name(), body.call()) : purposeOfParts(body);
         lines.add("- It contains transaction " + TransactionCodec.id(body) + " at place " + included.index()
                 + ": account " + body.sender() + " calls the contract " + body.contract() + " (lane " + body.lane()
@@ -150,6 +153,9 @@ final class ProofReport {
     }
 
     private static String purposeOfParts(Transaction body) {
+        if (body.contract().equals(ApprovalsContract.ID)) {
+            return "a step of an order, with its office as the sender; it has had an effect only with the event StepDone";
+        }
         return BatchContract.isRunDue(body)
                 ? "the following call if it is due, with the keeper as its sender"
                 : "the following calls, all or none";
@@ -162,13 +168,22 @@ final class ProofReport {
     }
 
     private void receipt(Receipt receipt) {
-        lines.add("- Transaction " + receipt.transactionId() + " " + outcome(receipt.outcome()) + ".");
+        String ending = hasFailedStep(receipt)
+                ? "recorded that its step has failed; none of its calls had an effect"
+                : outcome(receipt.outcome());
+        lines.add("- Transaction " + receipt.transactionId() + " " + ending + ".");
         receipt.events().forEach(event -> {
             String content = decoder(event.contract().name())
                     .flatMap(schema -> read(() -> schema.event(event).toString()))
                     .orElse(RecordValue.show(event.name()) + " " + event.data().toHex());
             lines.add("    event of " + event.contract() + ": " + content);
         });
+    }
+
+    private static boolean hasFailedStep(Receipt receipt) {
+        return receipt.events().stream()
+                .anyMatch(event -> event.contract().equals(ApprovalsContract.ID)
+                        && event.name().equals(ApprovalsContract.StepFailed.class.getSimpleName()));
     }
 
     private void held(Claim.Held held) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.StateKeys;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.execution.BuiltInContracts;
@@ -83,6 +84,7 @@ final class ProofSchemas {
             Transaction body = included.transaction().body();
             contracts.add(body.contract());
             BatchContract.partsOf(body).forEach(part -> contracts.add(new ContractId(part.contract())));
+            ApprovalsContract.partsOf(body).forEach(part -> contracts.add(new ContractId(part.contract())));
         } else if (claim instanceof Claim.Ended ended) {
             ended.receipt().events().forEach(event -> contracts.add(event.contract()));
             if (ended.receipt().outcome() instanceof Outcome.Reverted reverted) {

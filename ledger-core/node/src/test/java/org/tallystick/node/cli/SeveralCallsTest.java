@@ -5,7 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,12 +19,26 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Approve;
+import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
+import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Notebook;
 import org.tallystick.node.Setting;
@@ -74,6 +92,54 @@ class SeveralCallsTest {
         run("prove both.proof " + output.replaceFirst("(?s).*transaction (\\w+).*", "$1"), Exit.OK);
         assertThat(run("check-proof both.proof --genesis genesis.json", Exit.OK))
                 .contains("call 1, of notebook: WritePage[page=1, text=first]", "call 2, of token: Issue[symbol=EUR");
+    }
+
+    @Test
+    void aProofOfAStepShowsItsCallsAndSaysWhenTheyHadNoEffect() {
+        Step step = Step.of(
+                List.of(new Notebook.WritePage(9, "ordered")), node.ledger().state()::codec);
+        List<Run> runs = approved(List.of(step, step)); // the page is taken at the second
+
+        List<String> reports = new ArrayList<>();
+        for (CallResult<StepResult> result :
+                node.settings().client(node.ledger()).callInOrder(runs).join()) {
+            String file = "step" + reports.size() + ".proof";
+            run("prove " + file + " " + result.receiptOrThrow().transactionId(), Exit.OK);
+            reports.add(run("check-proof " + file + " --genesis genesis.json", Exit.OK));
+        }
+
+        assertThat(reports.get(0)).contains("a step of an order", "call 1, of notebook: WritePage[page=9", "succeeded");
+        assertThat(reports.get(1)).contains("none of its calls had an effect").doesNotContain("succeeded");
+    }
+
+    /** Appoints two officers, who prepare and approve the steps. */
+    private static List<Run> approved(List<Step> steps) {
+        Ledger ledger = node.ledger();
+        Office office = new Office("officer", "");
+        SecureRandom random = new SecureRandom();
+        List<PrivateKey> keys = List.of(PrivateKey.generate(random), PrivateKey.generate(random));
+        List<AccountId> staff =
+                keys.stream().map(key -> AccountCodec.idOf(key.publicKey())).toList();
+        String grant = "propose call access GrantToGuest terms.upTo=unlimited holder.scope= holder.role=";
+        run(grant + "registrar holder.account=" + account, Exit.OK);
+        for (AccountId officer : staff) {
+            run(grant + "officer holder.account=" + officer, Exit.OK);
+            run("call approvals Enrol scope= account=" + officer + " person=" + officer, Exit.OK);
+        }
+        Hash hash = ApprovalsContract.hashOf(steps);
+        Instant end = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusSeconds(3_600);
+        PrepareOrder order = new PrepareOrder(office, "write", hash, steps.size(), end, 0, end, Optional.empty());
+        Hash id = order.id(ledger.chainId(), staff.get(0));
+        ApproveOrder approval = new ApproveOrder(office, id, hash, 0, end, Optional.empty());
+        ContractCodec codec = ledger.state().codec(Prepare.class);
+        node.settings()
+                .client(ledger)
+                .callAll(
+                        new Prepare(codec.sign(ledger.chainId(), order, staff.get(0), keys.get(0))),
+                        new Approve(codec.sign(ledger.chainId(), approval, staff.get(1), keys.get(1))))
+                .join()
+                .resultOrThrow();
+        return ApprovalsContract.runsOf(id, steps);
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.gateway.internal.reply.Documents;
 import org.tallystick.gateway.internal.reply.Documents.BlockLine;
@@ -99,7 +100,11 @@ final class DocumentMaker {
     private List<PartDocument> partsOf(Transaction body, Outcome outcome) {
         List<Bytes> answers = answersOf(body, outcome);
         List<PartDocument> parts = new ArrayList<>();
-        for (BatchContract.Part part : BatchContract.partsOf(body)) {
+        // The transaction of a failed step succeeds. With parts it would read as if they had too.
+        List<BatchContract.Part> asked = answers.isEmpty() || body.contract().equals(BatchContract.ID)
+                ? BatchContract.partsOf(body)
+                : ApprovalsContract.partsOf(body);
+        for (BatchContract.Part part : asked) {
             ContractId contract = new ContractId(part.contract());
             Optional<RecordValue> call = schemas.tryToRead(part.contract(), decoder -> decoder.call(part.call()));
             Bytes answer = answers.isEmpty() ? Bytes.EMPTY : answers.get(parts.size());
@@ -110,9 +115,11 @@ final class DocumentMaker {
 
     private static List<Bytes> answersOf(Transaction body, Outcome outcome) {
         try {
-            return BatchContract.answersOf(body, outcome);
+            return body.contract().equals(ApprovalsContract.ID)
+                    ? ApprovalsContract.answersOf(body, outcome)
+                    : BatchContract.answersOf(body, outcome);
         } catch (MalformedException e) {
-            throw new IllegalStateException("the receipt of a batch does not fit its calls", e);
+            throw new IllegalStateException("the receipt of a batch or a step does not fit its calls", e);
         }
     }
 

@@ -42,6 +42,7 @@ public final class PageFiles {
             "/js/client/keys.js",
             "/js/client/objects.js",
             "/js/client/scalars.js",
+            "/js/client/orders.js",
             "/js/client/proofs.js",
             "/js/client/records.js",
             "/js/client/signing.js",

@@ -7,6 +7,7 @@ import { check, checkProven } from './errors.js';
 import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, snapshot } from './objects.js';
+import { readSteps } from './orders.js';
 import { verifyProof } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
 import { signTransaction } from './signing.js';
@@ -60,7 +61,7 @@ import { encodeCall } from './values.js';
  * @property {ContractRecord} call
  * @property {ContractRecord[]} events
  * @property {ContractRecord} [revert]
- * @property {{call: ContractRecord}[]} [parts] the calls of a batch
+ * @property {{call: ContractRecord}[]} [parts] the calls of a batch, or of a step that has taken effect
  * @property {number} [revertedPart] the place among them of the one that reverted, from 0
  */
 
@@ -328,6 +329,16 @@ export class Client {
   }
 
   /**
+   * Decodes the steps of an order with proven schemas, and computes the hash to sign from the same bytes.
+   * @param {readonly import('./orders.js').Step[]} steps
+   * @returns {Promise<import('./orders.js').ReadOrder>}
+   * @throws {LedgerError} MALFORMED if a call cannot be read; or as `schema` does
+   */
+  readOrder(steps) {
+    return readSteps(steps, (contract) => this.schema(contract));
+  }
+
+  /**
    * Sends the same signed transaction until it is final, for at most 150 seconds.
    * @param {SignedTransaction} transaction
    * @returns {Promise<FinalTransaction>} one that has succeeded
@@ -424,15 +435,16 @@ export class Client {
       (contract) => this.#schemaAt(contract, proof.height),
     ];
     const call = await decodeRecord({ contract: transaction.contract, name: '', data: transaction.call }, sources);
+    const events = await Promise.all(receipt.events.map((event) => decodeRecord(event, sources)));
     return {
       ...proof,
       id,
       status: receipt.status,
       sender: transaction.sender,
       call,
-      events: await Promise.all(receipt.events.map((event) => decodeRecord(event, sources))),
+      events,
       revert: receipt.revert && (await decodeRecord(receipt.revert, sources)),
-      parts: await decodeParts(call, sources),
+      parts: await decodeParts(call, sources, events),
       revertedPart: receipt.revertedPart,
     };
   }

@@ -1,6 +1,7 @@
 // Reads the calls, events, reasons and rows in proofs, with schemas that are trusted.
 import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
 import { check } from './errors.js';
+import { APPROVALS, stepEvent } from './orders.js';
 import { decode, decodeCall, encode } from './values.js';
 
 /** @import { EncodedRecord } from './claims.js' */
@@ -57,14 +58,17 @@ export async function decodeRecord(record, sources) {
 /**
  * @param {ContractRecord} call of a transaction
  * @param {SchemaSource[]} sources
- * @returns {Promise<{call: ContractRecord}[] | undefined>} undefined unless it is a call of the contract `batch`
+ * @param {readonly ContractRecord[]} [events] of the transaction
+ * @returns {Promise<{call: ContractRecord}[] | undefined>} undefined unless it is a call of the contract `batch`, or the
+ *   step of an order that has taken effect
  */
-export async function decodeParts({ contract, name, value }, sources) {
-  if (contract !== BATCH || !value) {
+export async function decodeParts({ contract, name, value }, sources, events = []) {
+  const isStep = contract === APPROVALS && stepEvent('StepDone', events) !== undefined;
+  if (!(contract === BATCH || isStep) || !value) {
     return undefined;
   }
   /** @type {{contract: string, call: string}[]} */
-  const encoded = name === 'Batch' ? value.calls : [value];
+  const encoded = name === 'RunDue' ? [value] : (value.step ?? value).calls;
   const records = encoded.map((part) => ({ contract: part.contract, name: '', data: fromHex(part.call) }));
   return Promise.all(records.map(async (record) => ({ call: await decodeRecord(record, sources) })));
 }

@@ -203,6 +203,7 @@ export const EN = {
   'about.access': 'Keeps the roles and the stop button.',
   'about.accounts': 'Changes and recovers the keys of accounts.',
   'about.attachments': 'Registers personal data, and orders its erasure.',
+  'about.approvals': 'Carries out orders that one person has prepared and another has approved.',
   'about.batch': 'Makes several calls in one transaction, and calls that are due.',
   'about.governance': 'Carries out what the governors decide.',
   'about.members': 'Admits organisations, nodes and accounts.',

@@ -211,6 +211,7 @@ export const NL = {
   'about.access': 'Bewaart de rollen en de stopknop.',
   'about.accounts': 'Wijzigt en herstelt de sleutels van accounts.',
   'about.attachments': 'Registreert persoonsgegevens en laat ze wissen.',
+  'about.approvals': 'Voert opdrachten uit die één persoon heeft voorbereid en een ander heeft goedgekeurd.',
   'about.batch': 'Voert meerdere opdrachten in één transactie uit, en opdrachten waarvan de termijn is verstreken.',
   'about.governance': 'Voert uit wat de bestuurders besluiten.',
   'about.members': 'Laat organisaties, nodes en accounts toe.',

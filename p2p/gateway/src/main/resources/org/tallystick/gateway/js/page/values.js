@@ -1,4 +1,5 @@
 // Shows the values, calls and events of any contract, by its schema and its labels.
+import { stepEvent } from '../client/orders.js';
 import { safeText } from '../../tallystick.js';
 import { language } from '../../words.js';
 import { badge, commas, el, facts, lines, link, short } from './elements.js';
@@ -272,7 +273,8 @@ export function story(status, { sender, call, events, revert, parts, revertedPar
   }
   const sentences = labelled.slice(0, MAX_EVENTS_IN_A_STORY).map((event) => {
     const isOfProposal = call.contract === 'governance' && event.contract !== call.contract;
-    const caller = isOfProposal ? session.governorsAccount : sender;
+    const office = stepEvent('StepDone', events)?.value?.office;
+    const caller = isOfProposal ? session.governorsAccount : (office ?? sender);
     const isDue = call.contract === 'batch' && call.name === 'RunDue'; // its signer is not the sender of what it runs
     return [sentence(event, { sender: isDue ? session.keeperAccount : caller }), ' '];
   });

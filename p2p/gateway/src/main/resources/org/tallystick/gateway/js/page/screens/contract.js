@@ -57,7 +57,7 @@ export async function contractScreen(_parameters, contract) {
     linksCard(t('contract.events'), shown, shown.events),
     !isBuiltIn(contract) && (await versionsCard(contract)),
   ];
-  const calls = contract === 'batch' ? [] : schema.calls; // its forms would have the reader sign bytes unread
+  const calls = contract === 'batch' || contract === 'approvals' ? [] : schema.calls; // forms would have the reader sign bytes unread
   const forms = [
     formsCard(t('contract.calls'), schema, calls, callForm),
     formsCard(t('contract.queries'), schema, schema.queries, queryForm),

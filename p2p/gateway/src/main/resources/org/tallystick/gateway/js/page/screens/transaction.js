@@ -1,4 +1,5 @@
 // One transaction: what it did, its proof, and all fields of its call and events.
+import { stepEvent } from '../../client/orders.js';
 import { card, disclosure, el, facts, lines, link } from '../elements.js';
 import { blockLink, time } from '../formats.js';
 import { proofCard } from '../proofs.js';
@@ -40,7 +41,7 @@ function outcomeCard({ id, status, receipt }) {
     [t('common.time'), time(receipt.time)],
     [t('transaction.sender'), accountLink(receipt.sender, { whole: true })],
     [t('common.contract'), link(`contracts/${contract}`, contract)],
-    [t('common.answer'), receipt.parts ? null : answerOf(receipt)],
+    [t('common.answer'), receipt.parts || stepEvent('StepFailed', receipt.events) ? null : answerOf(receipt)],
     [t('common.block'), blockLink(receipt.height)],
     [t('common.id'), el('code', id)],
   );
@@ -77,6 +78,20 @@ function partsCard({ parts, revertedPart }) {
   return items && card(t('transaction.parts'), lines(items));
 }
 
+/**
+ * Adds the calls of a step that has failed. A receipt has no parts then, as its transaction has succeeded.
+ * @param {Receipt} receipt
+ * @returns {Promise<Receipt>}
+ */
+async function withFailedStep(receipt) {
+  const failure = stepEvent('StepFailed', receipt.events)?.value?.failure;
+  if (!failure) {
+    return receipt;
+  }
+  const { steps } = await session.client.readOrder([receipt.call.value?.step]).catch(() => ({ steps: [] })); // it may be malformed
+  return { ...receipt, parts: steps[0]?.map((call) => ({ call })), revertedPart: failure.call };
+}
+
 /** @param {Receipt} receipt */
 function detailsCard({ call, events }) {
   return card(
@@ -96,7 +111,7 @@ export async function transactionScreen(_parameters, id) {
   const content = transaction.receipt
     ? [
         outcomeCard(transaction),
-        partsCard(transaction.receipt),
+        partsCard(await withFailedStep(transaction.receipt)),
         transactionProofCard(transaction),
         detailsCard(transaction.receipt),
       ]
