@@ -182,6 +182,13 @@ public final class HttpGateway implements LedgerService {
         return server.get().uri();
     }
 
+    /** Whether it is set up for this machine alone: it listens on loopback, has no other address, and trusts no proxy. */
+    public boolean isLocal() {
+        return proxies.isEmpty()
+                && WebOrigins.isLoopback(host)
+                && addresses.stream().map(URI::getHost).allMatch(WebOrigins::isLoopback);
+    }
+
     @Override
     public synchronized void start(Ledger ledger) {
         InetSocketAddress local = checkedLocalAddress();

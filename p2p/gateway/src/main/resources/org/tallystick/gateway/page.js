@@ -3,6 +3,7 @@ import { refresh } from './js/page/actions.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
 import { drawScreen } from './js/page/router.js';
 import { GATEWAY, checkSameLedger, readStatus, session, storedTrust } from './js/page/session.js';
+import { currentSignIn } from './js/page/shared-sign-in.js';
 import { Key, connect } from './tallystick.js';
 import { language } from './words.js';
 
@@ -74,9 +75,9 @@ async function keepUpToDate(client, signal) {
   }
 }
 
-/** Connects with this browser's key, to the ledger that this browser first saw at this address. */
+/** Connects with the key of a sign-in, or else this browser's, to the ledger that this browser first saw at this address. */
 async function openSession() {
-  session.key = await Key.load();
+  session.key = (await currentSignIn())?.key ?? (await Key.load());
   const client = await connect(GATEWAY, { key: session.key });
   client.trust = storedTrust(client.chainId);
   checkSameLedger(client.chainId);

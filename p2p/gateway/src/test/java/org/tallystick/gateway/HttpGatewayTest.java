@@ -33,6 +33,19 @@ class HttpGatewayTest {
     }
 
     @Test
+    void itIsLocalOnlyWithoutAnyWayFromOtherMachines() {
+        URI local = URI.create("http://localhost:8080/town");
+        URI remote = URI.create("https://127.0.0.1.example.org");
+
+        assertThat(gateway.isLocal()).isTrue();
+        assertThat(gateway.address(local).isLocal()).isTrue();
+        assertThat(gateway.address(remote).isLocal()).isFalse();
+        assertThat(HttpGateway.listen("0.0.0.0", 0).address(local).isLocal()).isFalse();
+        assertThat(HttpGateway.listen("::1", 0).trustedProxy("127.0.0.1").isLocal())
+                .isFalse();
+    }
+
+    @Test
     void limitsHaveLowerBounds() {
         Duration shortest = Duration.ofMillis(100);
 

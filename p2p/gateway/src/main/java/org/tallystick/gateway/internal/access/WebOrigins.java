@@ -11,6 +11,7 @@ public final class WebOrigins {
     private static final Pattern ADDRESS = Pattern.compile("https?://[^/?#@]+((?:/[\\w~-][\\w.~-]*)*)/?");
 
     private static final Pattern GATEWAY_PATHS = Pattern.compile("/(v1|app|js|health|metrics)(/.*)?");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|\\[::1]");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
@@ -39,6 +40,11 @@ public final class WebOrigins {
         String withoutPort = address.getScheme() + "://" + address.getHost().toLowerCase(Locale.ROOT);
         boolean hasDefaultPort = address.getPort() < 0 || address.getPort() == defaultPort(address);
         return hasDefaultPort ? withoutPort : withoutPort + ":" + address.getPort();
+    }
+
+    /** Whether the name of a host stands for this machine, whatever a name server says. */
+    public static boolean isLoopback(String host) {
+        return LOOPBACK.matcher(host).matches();
     }
 
     /** The port that the scheme of an address implies. */

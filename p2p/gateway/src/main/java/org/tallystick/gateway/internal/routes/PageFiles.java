@@ -87,6 +87,8 @@ public final class PageFiles {
             "/js/page/screens/transaction.js",
             "/js/page/screens/trust.js",
             "/js/page/session.js",
+            "/js/page/shared-sign-in.js",
+            "/js/page/sign-in-bar.js",
             "/js/page/texts.js",
             "/js/page/versions.js",
             "/js/page/values.js");

@@ -41,6 +41,15 @@ export const EN = {
     'This address served another ledger before: {before}. Now it serves {now}. Go on only if you expected this.',
   'frame.useNewLedger': 'Use the new ledger',
 
+  'signIn.until': 'signed in until {time}',
+  'signIn.madeUp': 'Demonstration: a made-up person',
+  'signIn.signOut': 'Sign out',
+  'signIn.ending': 'Your sign-in ends at {time}. What you have typed stays when you renew it.',
+  'signIn.ended': 'Your sign-in has ended. What you have typed stays when you renew it.',
+  'signIn.renew': 'Renew in a new tab',
+  'signIn.back': 'Back to the application',
+  'signIn.keyHint': 'You read the ledger with the key of your sign-in. Sign out to use another key.',
+
   // Values and transactions in sentences
   'value.ownAccount': '{name} (you)',
   'value.allGovernors': 'The governors',

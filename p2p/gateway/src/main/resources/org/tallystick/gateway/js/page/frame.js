@@ -3,6 +3,7 @@ import { language } from '../../words.js';
 import { output } from './actions.js';
 import { el, fill, link, note } from './elements.js';
 import { session, shownSchema } from './session.js';
+import { sharedSignInBar } from './sign-in-bar.js';
 import { t } from './texts.js';
 
 const header = /** @type {HTMLElement} */ (document.querySelector('header'));
@@ -13,6 +14,7 @@ export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 
 const connectionNotice = output();
 const lostBlocksNotice = output();
+const signInBar = sharedSignInBar(el('a', { href: 'app/' }, t('signIn.back')));
 let isPaused = false;
 
 /** Whether the reader has asked the screen to stand still. */
@@ -95,6 +97,7 @@ export function drawFrame({ isConnected }) {
   fill(
     header,
     el('button.skip', { onclick: () => main.focus() }, t('frame.skip')),
+    signInBar,
     el('div.top', brand, isConnected && searchForm(), languageButton()),
     isConnected && navigation(),
     connectionNotice,

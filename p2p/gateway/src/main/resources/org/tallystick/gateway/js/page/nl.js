@@ -42,6 +42,15 @@ export const NL = {
     'Dit adres toonde eerder een ander grootboek: {before}. Nu toont het {now}. Ga alleen verder als u dit verwachtte.',
   'frame.useNewLedger': 'Gebruik het nieuwe grootboek',
 
+  'signIn.until': 'aangemeld tot {time}',
+  'signIn.madeUp': 'Demonstratie: een verzonnen persoon',
+  'signIn.signOut': 'Afmelden',
+  'signIn.ending': 'Uw aanmelding eindigt om {time}. Wat u hebt ingevuld, blijft staan als u verlengt.',
+  'signIn.ended': 'Uw aanmelding is verlopen. Wat u hebt ingevuld, blijft staan als u verlengt.',
+  'signIn.renew': 'Verlengen in een nieuw tabblad',
+  'signIn.back': 'Terug naar de toepassing',
+  'signIn.keyHint': 'U leest het grootboek met de sleutel van uw aanmelding. Meld u af voor een andere sleutel.',
+
   // Values and transactions in sentences
   'value.ownAccount': '{name} (u)',
   'value.allGovernors': 'Het bestuur',

@@ -3,6 +3,7 @@ import { Key } from '../../../tallystick.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
 import { card, el, facts, link } from '../elements.js';
 import { reconnect, session } from '../session.js';
+import { sharedSignIn } from '../shared-sign-in.js';
 import { t } from '../texts.js';
 
 /** @import { Screen } from '../router.js' */
@@ -14,6 +15,9 @@ function ownKeyCard(key) {
     [t('common.account'), link(`accounts/${key.account}`, el('code', key.account))],
     [t('key.publicKey'), el('code', key.publicKey)],
   );
+  if (key.account === sharedSignIn()?.account) {
+    return card(null, el('p', t('signIn.keyHint')), identity);
+  }
   const result = output();
   const forgetButton = secondaryButton(t('key.forget'), result, async () => {
     if (confirm(t('key.confirmForget'))) {

@@ -1,0 +1,76 @@
+// The sign-in of a member of staff, which the pages of an application and the ledger's page share in all tabs of a browser.
+import { Key } from '../../tallystick.js';
+import { GATEWAY } from './session.js';
+
+/**
+ * What this browser remembers of a sign-in. It only decides what is shown: the rights are the key's roles on the ledger.
+ * @typedef {object} SharedSignIn
+ * @property {string} account of the key
+ * @property {string} name
+ * @property {string} person the pseudonym
+ * @property {string[]} roles
+ * @property {string} until when the roles end, by the ledger's clock
+ * @property {number} endsAt the same by this browser's clock, in Unix milliseconds
+ * @property {boolean} madeUp whether the person is one of a demonstration
+ * @property {string} page the address of the application's page that renews a sign-in and signs out
+ * @property {string} [signOut] the address that ends the session at the provider
+ */
+
+/** These names have the path, since one host can serve several ledgers. */
+const RECORD = `sign-in ${GATEWAY.pathname}`;
+const SIGN_OUT_WISH = `sign-out ${GATEWAY.pathname}`;
+
+/** The name under which the browser keeps the key of the sign-in. */
+export const SIGN_IN_KEY = `staff ${GATEWAY.pathname}`;
+
+/** @returns {SharedSignIn | undefined} also one that has ended */
+export function sharedSignIn() {
+  return JSON.parse(localStorage.getItem(RECORD) ?? 'null') ?? undefined;
+}
+
+/** @param {SharedSignIn | undefined} signIn for all tabs; undefined signs them out */
+export function shareSignIn(signIn) {
+  if (signIn) {
+    localStorage.setItem(RECORD, JSON.stringify(signIn));
+  } else {
+    localStorage.removeItem(RECORD);
+  }
+}
+
+/**
+ * The sign-in with its key, unless it has ended.
+ * @returns {Promise<(SharedSignIn & {key: Key}) | undefined>}
+ */
+export async function currentSignIn() {
+  const signIn = sharedSignIn();
+  if (!signIn || signIn.endsAt <= Date.now()) {
+    return undefined;
+  }
+  const key = await Key.load(SIGN_IN_KEY);
+  return key?.account === signIn.account ? { ...signIn, key } : undefined;
+}
+
+/** @param {() => void} listener called when another tab has signed in, renewed or signed out */
+export function onSignInChange(listener) {
+  addEventListener('storage', ({ key }) => {
+    if (key === RECORD || key === null) {
+      listener();
+    }
+  });
+}
+
+/**
+ * Leaves for the page that signs out. The wish is not in the address, or a link on another site could sign a person out.
+ * @param {SharedSignIn} signIn
+ */
+export function leaveToSignOut(signIn) {
+  sessionStorage.setItem(SIGN_OUT_WISH, 'yes');
+  location.assign(signIn.page);
+}
+
+/** Whether this tab has come from `leaveToSignOut`. True only once. */
+export function takeSignOutWish() {
+  const isWished = sessionStorage.getItem(SIGN_OUT_WISH) !== null;
+  sessionStorage.removeItem(SIGN_OUT_WISH);
+  return isWished;
+}

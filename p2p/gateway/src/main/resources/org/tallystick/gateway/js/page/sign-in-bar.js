@@ -1,0 +1,89 @@
+// The line in the header that says who is signed in, warns before the sign-in ends, and signs out.
+import { language } from '../../words.js';
+import { badge, el, fill, note } from './elements.js';
+import { leaveToSignOut, onSignInChange, sharedSignIn } from './shared-sign-in.js';
+import { phrase, t } from './texts.js';
+
+/** @import { Child } from './elements.js' */
+/** @import { SharedSignIn } from './shared-sign-in.js' */
+
+const WARNING_MILLIS = 15 * 60_000;
+
+/** A timer for the end itself would be late after the computer has slept. */
+const CHECK_MILLIS = 5_000;
+
+/**
+ * @param {SharedSignIn} signIn
+ * @returns {'running' | 'ending' | 'ended'}
+ */
+function phaseOf({ endsAt }) {
+  const left = endsAt - Date.now();
+  if (left <= 0) {
+    return 'ended';
+  }
+  return left <= WARNING_MILLIS ? 'ending' : 'running';
+}
+
+/** @param {SharedSignIn} signIn */
+function endTime({ endsAt }) {
+  return new Date(endsAt).toLocaleTimeString(language, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
+}
+
+/**
+ * The renewal has a tab of its own, so that this one keeps what was typed in it.
+ * @param {SharedSignIn} signIn
+ */
+function renewalNotice(signIn) {
+  const phase = phaseOf(signIn);
+  if (phase === 'running') {
+    return null;
+  }
+  const renew = el('a', { href: `${signIn.page}#renew`, target: '_blank' }, t('signIn.renew'));
+  const warning = phase === 'ended' ? t('signIn.ended') : phrase('signIn.ending', { time: endTime(signIn) });
+  return note('warn', warning, ' ', renew);
+}
+
+/**
+ * @param {SharedSignIn} signIn
+ * @param {Child} otherPage
+ */
+function personRow(signIn, otherPage) {
+  const person = [el('strong', signIn.name), ' ', el('span.soft', phrase('signIn.until', { time: endTime(signIn) }))];
+  return el(
+    'div.row.sign-in',
+    el('span', person),
+    signIn.madeUp && badge('warn', t('signIn.madeUp')),
+    otherPage,
+    el('button', { onclick: () => leaveToSignOut(signIn) }, t('signIn.signOut')),
+  );
+}
+
+/**
+ * Makes the bar, once for each page. It is empty while nobody is signed in, and keeps itself up to date.
+ * The page is loaded again when the person has signed out, or when another has signed in.
+ * @param {Child} otherPage a link to the other page that shares the sign-in
+ * @returns {HTMLElement}
+ */
+export function sharedSignInBar(otherPage) {
+  const first = sharedSignIn();
+  const wasEndedAtFirst = first !== undefined && phaseOf(first) === 'ended';
+  const row = el('div');
+  const notice = el('div', { role: 'status' });
+  let shown = '';
+  const update = () => {
+    const signIn = sharedSignIn();
+    const hasSignedInAgain = wasEndedAtFirst && signIn?.endsAt !== first.endsAt;
+    if (signIn?.account !== first?.account || hasSignedInAgain) {
+      location.reload();
+    } else if (signIn && shown !== phaseOf(signIn) + signIn.endsAt) {
+      shown = phaseOf(signIn) + signIn.endsAt; // a screen reader announces each change
+      fill(row, personRow(signIn, otherPage));
+      fill(notice, renewalNotice(signIn));
+    }
+  };
+  update();
+  onSignInChange(update);
+  addEventListener('pageshow', update); // the back button can bring back the page of a person who has left
+  setInterval(update, CHECK_MILLIS);
+  return el('div', row, notice);
+}
