@@ -1,0 +1,52 @@
+package org.tallystick.application.internal.openid;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The claims that describe a person. Each is a claim's name, or else a path such as {@code realm_access.roles}. */
+public record ClaimNames(String subject, String name, String groups) {
+    Optional<String> subjectIn(Map<String, ?> claims) {
+        return text(claims, subject);
+    }
+
+    Optional<String> nameIn(Map<String, ?> claims) {
+        return text(claims, name);
+    }
+
+    /** Some providers write a single group as a text instead of a list. */
+    Set<String> groupsIn(Map<String, ?> claims) {
+        Object value = find(claims, groups).orElse(List.of());
+        List<?> values = value instanceof List<?> list ? list : List.of(value);
+        return values.stream()
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .collect(Collectors.toSet());
+    }
+
+    boolean areAllIn(Map<String, ?> claims) {
+        return subjectIn(claims).isPresent()
+                && nameIn(claims).isPresent()
+                && find(claims, groups).isPresent();
+    }
+
+    private static Optional<String> text(Map<String, ?> claims, String path) {
+        return find(claims, path)
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .filter(text -> !text.isBlank());
+    }
+
+    /** The whole name comes first, since a claim that is named by a URL has points in it. */
+    private static Optional<Object> find(Map<?, ?> claims, String path) {
+        int point = path.indexOf('.');
+        if (claims.containsKey(path) || point < 0) {
+            return Optional.ofNullable(claims.get(path));
+        }
+        return claims.get(path.substring(0, point)) instanceof Map<?, ?> inner
+                ? find(inner, path.substring(point + 1))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,125 @@
+package org.tallystick.application.internal.openid;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyUse;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.PrivateKeyJWT;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.Security;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** How the application proves to the provider that it is the registered client. Immutable. */
+public abstract sealed class ClientCredentials {
+    static final int MIN_RSA_BITS = 2048;
+
+    private final ClientID id;
+
+    private ClientCredentials(String id) {
+        this.id = new ClientID(id);
+    }
+
+    /** {@code client_secret_basic}. */
+    public static ClientCredentials ofSecret(String clientId, String secret) {
+        return new SharedSecret(clientId, new Secret(secret));
+    }
+
+    /**
+     * {@code private_key_jwt} with PS256. The key's id is its thumbprint (RFC 7638).
+     *
+     * @throws IllegalArgumentException unless the text is a long enough RSA key in PKCS #8
+     */
+    public static ClientCredentials ofKey(String clientId, String pem) {
+        try {
+            byte[] encoded = Base64.getDecoder().decode(pem.replaceAll("-----[A-Z ]+-----|\\s", ""));
+            KeyFactory factory = KeyFactory.getInstance("RSA", Security.getProvider("SunRsaSign"));
+            if (factory.generatePrivate(new PKCS8EncodedKeySpec(encoded)) instanceof RSAPrivateCrtKey key
+                    && key.getModulus().bitLength() >= MIN_RSA_BITS) {
+                return new SigningKey(clientId, key);
+            }
+            throw new GeneralSecurityException("the key is too short or incomplete");
+        } catch (GeneralSecurityException | JOSEException | IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the client's key must be RSA of at least 2048 bits, in PEM without a passphrase;"
+                            + " make one with: openssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:3072",
+                    e);
+        }
+    }
+
+    final ClientID id() {
+        return id;
+    }
+
+    /** The JSON Web Key Set to register at the provider; without keys for a shared secret. */
+    public final String publicKeys() {
+        return publicKey().map(JWKSet::new).orElse(new JWKSet(List.of())).toString();
+    }
+
+    abstract Optional<RSAKey> publicKey();
+
+    /** A proof for one request. */
+    abstract ClientAuthentication authentication(URI tokenEndpoint);
+
+    private static final class SharedSecret extends ClientCredentials {
+        private final Secret secret;
+
+        SharedSecret(String id, Secret secret) {
+            super(id);
+            this.secret = secret;
+        }
+
+        @Override
+        Optional<RSAKey> publicKey() {
+            return Optional.empty();
+        }
+
+        @Override
+        ClientAuthentication authentication(URI tokenEndpoint) {
+            return new ClientSecretBasic(id(), secret);
+        }
+    }
+
+    private static final class SigningKey extends ClientCredentials {
+        private final PrivateKey privateKey;
+        private final RSAKey publicKey;
+
+        SigningKey(String id, RSAPrivateCrtKey key) throws JOSEException {
+            super(id);
+            this.privateKey = key;
+            this.publicKey = new RSAKey.Builder(
+                            Base64URL.encode(key.getModulus()), Base64URL.encode(key.getPublicExponent()))
+                    .keyUse(KeyUse.SIGNATURE)
+                    .algorithm(JWSAlgorithm.PS256)
+                    .keyIDFromThumbprint()
+                    .build();
+        }
+
+        @Override
+        Optional<RSAKey> publicKey() {
+            return Optional.of(publicKey);
+        }
+
+        @Override
+        ClientAuthentication authentication(URI tokenEndpoint) {
+            try {
+                return new PrivateKeyJWT(
+                        id(), tokenEndpoint, JWSAlgorithm.PS256, privateKey, publicKey.getKeyID(), null);
+            } catch (JOSEException e) {
+                throw new IllegalStateException("this JDK cannot sign with PS256", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package org.tallystick.application.internal.openid;
+
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.regex.Pattern;
+
+/**
+ * Requests to a provider, bounded in time and size. Follows no redirect. Thread-safe.
+ *
+ * <p>It uses {@link HttpURLConnection}, because the newer client of Java 17 has a thread that cannot be stopped.
+ */
+public final class ProviderHttp {
+    static final int MAX_ANSWER_BYTES = 256 << 10;
+
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+    private static final int FIRST_CLIENT_ERROR = 400;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int FIRST_SERVER_ERROR = 500;
+
+    private final Duration timeout;
+    private final Clock clock;
+
+    ProviderHttp(Duration timeout, Clock clock) {
+        this.timeout = timeout;
+        this.clock = clock;
+    }
+
+    /** Whether an address has TLS, or stays on this machine. */
+    public static boolean isSecure(URI address) {
+        if (address == null || address.getHost() == null) {
+            return false;
+        }
+        boolean isLoopback = LOOPBACK.matcher(address.getHost()).matches();
+        return "https".equals(address.getScheme()) || ("http".equals(address.getScheme()) && isLoopback);
+    }
+
+    /** The body of a document that must exist. */
+    String get(URI address) throws IOException {
+        HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, address));
+        if (response.getStatusCode() != HTTPResponse.SC_OK) {
+            throw new IOException(address + " answers with status " + response.getStatusCode());
+        }
+        return response.getBody();
+    }
+
+    /** @throws IOException when the provider is away, overloaded or slow, or says too much */
+    HTTPResponse send(HTTPRequest request) throws IOException {
+        if (!isSecure(request.getURI())) {
+            throw new IOException(request.getURI() + " has no TLS");
+        }
+        Instant deadline = clock.instant().plus(timeout);
+        HttpURLConnection connection = (HttpURLConnection) request.getURL().openConnection();
+        try {
+            write(request, connection);
+            int status = connection.getResponseCode();
+            if (status < 0 || status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_ERROR) {
+                throw new IOException(request.getURI() + " answers with status " + status);
+            }
+            HTTPResponse response = new HTTPResponse(status);
+            response.setHeader("Content-Type", connection.getContentType());
+            try (InputStream body =
+                    status < FIRST_CLIENT_ERROR ? connection.getInputStream() : connection.getErrorStream()) {
+                response.setBody(body == null ? "" : read(body, deadline));
+            }
+            return response;
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private void write(HTTPRequest request, HttpURLConnection connection) throws IOException {
+        connection.setConnectTimeout((int) timeout.toMillis());
+        connection.setReadTimeout((int) timeout.toMillis());
+        connection.setInstanceFollowRedirects(false);
+        connection.setUseCaches(false);
+        connection.setRequestMethod(request.getMethod().name());
+        connection.setRequestProperty("Accept", "application/json");
+        connection.setRequestProperty("Connection", "close");
+        request.getHeaderMap().forEach((name, values) -> connection.setRequestProperty(name, values.get(0)));
+        if (request.getBody() != null) {
+            connection.setDoOutput(true);
+            try (OutputStream body = connection.getOutputStream()) {
+                body.write(request.getBody().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    private String read(InputStream body, Instant deadline) throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        byte[] piece = new byte[4096];
+        for (int count = body.read(piece); count >= 0; count = body.read(piece)) {
+            all.write(piece, 0, count);
+            if (all.size() > MAX_ANSWER_BYTES) {
+                throw new IOException("the answer has more than " + MAX_ANSWER_BYTES + " bytes");
+            } else if (clock.instant().isAfter(deadline)) {
+                throw new IOException("the answer takes longer than " + timeout);
+            }
+        }
+        return all.toString(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,176 @@
+package org.tallystick.application.internal.openid;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.UserInfoRequest;
+import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.application.internal.signin.SignInRefusal;
+import org.tallystick.application.signin.IdentityProvider;
+
+/** The authorization code flow of OpenID Connect. No code, token or claim reaches the log. Thread-safe. */
+public final class RelyingParty implements IdentityProvider {
+    /** A slow provider holds this many of the application's threads at most. */
+    static final int MAX_CONVERSATIONS = 16;
+
+    private static final int MAX_CODE_LENGTH = 4096;
+    private static final Logger LOG = LoggerFactory.getLogger(RelyingParty.class);
+
+    private final OpenIdSettings settings;
+    private final ProviderHttp http;
+    private final ProviderDiscovery discovery;
+    private final IdTokenCheck tokenCheck;
+    private final Semaphore conversations = new Semaphore(MAX_CONVERSATIONS);
+
+    /** @param clock the real time, which the provider has too */
+    public RelyingParty(OpenIdSettings settings, Clock clock) {
+        this.settings = settings;
+        this.http = new ProviderHttp(settings.timeout(), clock);
+        this.discovery = new ProviderDiscovery(settings.issuer(), http, clock);
+        this.tokenCheck = new IdTokenCheck(settings, clock);
+    }
+
+    @Override
+    public URI begin(Attempt attempt, boolean anew) {
+        return new BrowserRequests(settings, provider()).signIn(attempt, anew);
+    }
+
+    @Override
+    public Authenticated finish(Attempt attempt, ProviderAnswer callback) {
+        if (callback.error().isPresent()) {
+            throw refusalFor(callback.error().get()).exception();
+        }
+        OIDCProviderMetadata provider = provider();
+        requireFromThisProvider(callback, provider);
+        String code = callback.code()
+                .filter(text -> !text.isBlank() && text.length() <= MAX_CODE_LENGTH)
+                .orElseThrow(SignInRefusal.PROVIDER_REFUSED::exception);
+        return inConversation(() -> identifyOrRefuse(provider, attempt, code));
+    }
+
+    private static SignInRefusal refusalFor(String error) {
+        return switch (error) {
+            case "access_denied", "login_required", "consent_required" -> SignInRefusal.CANCELLED;
+            case "unmet_authentication_requirements" -> SignInRefusal.LEVEL_TOO_LOW;
+            case "temporarily_unavailable", "server_error" -> SignInRefusal.PROVIDER_UNAVAILABLE;
+            default -> SignInRefusal.PROVIDER_REFUSED;
+        };
+    }
+
+    private OIDCProviderMetadata provider() {
+        Optional<OIDCProviderMetadata> metadata =
+                discovery.isFresh() ? discovery.metadata() : inConversation(discovery::metadata);
+        return metadata.orElseThrow(SignInRefusal.PROVIDER_UNAVAILABLE::exception);
+    }
+
+    private <T> T inConversation(Supplier<T> work) {
+        if (!conversations.tryAcquire()) {
+            throw SignInRefusal.PROVIDER_BUSY.exception();
+        }
+        try {
+            return work.get();
+        } finally {
+            conversations.release();
+        }
+    }
+
+    /** The code of another provider must not be sent to this one (mix-up, RFC 9207). */
+    private void requireFromThisProvider(ProviderAnswer callback, OIDCProviderMetadata provider) {
+        boolean isFromIt = callback.issuer()
+                .map(settings.issuer().toString()::equals)
+                .orElse(!provider.supportsAuthorizationResponseIssuerParam());
+        if (!isFromIt) {
+            throw SignInRefusal.BAD_TOKEN.exception();
+        }
+    }
+
+    private Authenticated identifyOrRefuse(OIDCProviderMetadata provider, Attempt attempt, String code) {
+        try {
+            return identify(provider, attempt, redeem(provider, attempt, code));
+        } catch (IOException e) {
+            LOG.warn("Staff cannot sign in: {} is not available: {}", settings.issuer(), e.toString());
+            throw SignInRefusal.PROVIDER_UNAVAILABLE.exception();
+        } catch (BadJOSEException | JOSEException e) {
+            LOG.warn("A token of {} was rejected: {}", settings.issuer(), e.getMessage());
+            throw SignInRefusal.BAD_TOKEN.exception();
+        } catch (ParseException | java.text.ParseException | IllegalArgumentException e) {
+            // The message of a parser can quote the token.
+            LOG.warn("An answer of {} is not what OpenID Connect prescribes", settings.issuer());
+            throw SignInRefusal.BAD_TOKEN.exception();
+        }
+    }
+
+    private OIDCTokens redeem(OIDCProviderMetadata provider, Attempt attempt, String code)
+            throws IOException, ParseException {
+        URI endpoint = provider.getTokenEndpointURI();
+        AuthorizationCodeGrant grant = new AuthorizationCodeGrant(
+                new AuthorizationCode(code), attempt.returnTo(), new CodeVerifier(attempt.codeVerifier()));
+        TokenRequest request =
+                new TokenRequest.Builder(endpoint, settings.client().authentication(endpoint), grant).build();
+        TokenResponse response = OIDCTokenResponseParser.parse(http.send(request.toHTTPRequest()));
+        if (response instanceof OIDCTokenResponse success
+                && success.getOIDCTokens().getIDToken() != null) {
+            return success.getOIDCTokens();
+        } else if (response.indicatesSuccess()) {
+            throw new ParseException("there is no ID token");
+        }
+        String error = response.toErrorResponse().getErrorObject().getCode();
+        if (!"invalid_grant".equals(error)) { // which every stranger can cause with a made-up code
+            LOG.warn("{} refuses this client with {}; check its id and its key or secret", settings.issuer(), error);
+        }
+        throw SignInRefusal.PROVIDER_REFUSED.exception();
+    }
+
+    private Authenticated identify(OIDCProviderMetadata provider, Attempt attempt, OIDCTokens tokens)
+            throws IOException, ParseException, java.text.ParseException, BadJOSEException, JOSEException {
+        // The keys are read for each token, so a new one works and a withdrawn one fails at once. Only a good code gets
+        // here.
+        JWKSet keys = JWKSet.parse(http.get(provider.getJWKSetURI()));
+        IDTokenClaimsSet token = tokenCheck.check(tokens.getIDToken(), keys, attempt.nonce());
+
+        ClaimNames names = settings.claims();
+        Map<String, Object> claims = new HashMap<>(token.toJSONObject());
+        if (!names.areAllIn(claims) && provider.getUserInfoEndpointURI() != null) {
+            userInfo(provider, tokens, token).forEach(claims::putIfAbsent);
+        }
+        return new Authenticated(
+                names.subjectIn(claims).orElseThrow(() -> missing(names.subject())),
+                names.nameIn(claims).orElseThrow(() -> missing(names.name())),
+                names.groupsIn(claims),
+                new BrowserRequests(settings, provider).signOut(tokens.getIDToken(), attempt.returnTo()));
+    }
+
+    private Map<String, Object> userInfo(OIDCProviderMetadata provider, OIDCTokens tokens, IDTokenClaimsSet token)
+            throws IOException, ParseException, BadJOSEException {
+        UserInfoRequest request = new UserInfoRequest(provider.getUserInfoEndpointURI(), tokens.getAccessToken());
+        Map<String, Object> claims = http.send(request.toHTTPRequest()).getBodyAsJSONObject();
+        if (!token.getSubject().getValue().equals(claims.get("sub"))) {
+            throw new BadJOSEException("the user info is not about the token's subject");
+        }
+        return claims;
+    }
+
+    private static BadJOSEException missing(String claim) {
+        return new BadJOSEException("the claim " + claim + " is missing; check the scopes and the names of the claims");
+    }
+}

@@ -1,0 +1,172 @@
+package org.tallystick.application.signin;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.internal.openid.ClaimNames;
+import org.tallystick.application.internal.openid.ClientCredentials;
+import org.tallystick.application.internal.openid.OpenIdSettings;
+import org.tallystick.application.internal.openid.ProviderHttp;
+import org.tallystick.application.internal.openid.RelyingParty;
+import org.tallystick.internal.runtime.SystemRuntime;
+
+/**
+ * A provider that speaks OpenID Connect: the authorization code flow with PKCE. It is first asked when a person signs in, and
+ * holds no thread or connection in between. Thread-safe.
+ */
+public final class OpenIdProvider implements IdentityProvider {
+    private final RelyingParty relyingParty;
+    private final ClientCredentials client;
+
+    private OpenIdProvider(OpenIdSettings settings) {
+        this.relyingParty = new RelyingParty(settings, SystemRuntime.CLOCK);
+        this.client = settings.client();
+    }
+
+    /**
+     * Begins the settings for a provider.
+     *
+     * @param issuer exactly as the provider's metadata names it
+     * @param clientId under which the application is registered there
+     * @throws IllegalArgumentException for an issuer without TLS that is not on this machine, or an empty client id
+     */
+    public static Builder at(URI issuer, String clientId) {
+        return new Builder(issuer, clientId);
+    }
+
+    /** The client's public key as a JSON Web Key Set, to be registered at the provider. */
+    public String publicKeys() {
+        return client.publicKeys();
+    }
+
+    @Override
+    public URI begin(Attempt attempt, boolean anew) {
+        return relyingParty.begin(attempt, anew);
+    }
+
+    @Override
+    public Authenticated finish(Attempt attempt, ProviderAnswer callback) {
+        return relyingParty.finish(attempt, callback);
+    }
+
+    /** The settings for a provider. A value that is out of bounds throws an {@link IllegalArgumentException}. Not thread-safe. */
+    public static final class Builder {
+        private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
+        private static final Duration LONGEST_MAX_AGE = Duration.ofDays(30);
+
+        private final URI issuer;
+        private final String clientId;
+        private Optional<ClientCredentials> client = Optional.empty();
+        private List<String> scopes = List.of("profile");
+        private List<String> levels = List.of();
+        private ClaimNames claims = new ClaimNames("sub", "name", "groups");
+        private Optional<Duration> maxAge = Optional.empty();
+        private Duration timeout = Duration.ofSeconds(5);
+
+        private Builder(URI issuer, String clientId) {
+            if (!ProviderHttp.isSecure(issuer) || issuer.getQuery() != null || issuer.getFragment() != null) {
+                throw new IllegalArgumentException("an issuer is https://HOST[:PORT][/PATH], not " + issuer);
+            }
+            this.issuer = issuer;
+            this.clientId = requireText(clientId, "the client's id");
+        }
+
+        /**
+         * Authenticates the client by {@code private_key_jwt} with PS256.
+         *
+         * @param pem an RSA key of at least 2048 bits, as {@code openssl genpkey} writes it; it is read now
+         * @throws UncheckedIOException when the file cannot be read
+         */
+        public Builder clientKey(Path pem) {
+            try {
+                String text = Files.readString(pem, StandardCharsets.ISO_8859_1);
+                client = Optional.of(ClientCredentials.ofKey(clientId, text));
+                return this;
+            } catch (IOException e) {
+                throw new UncheckedIOException("the client's key " + pem + " cannot be read", e);
+            }
+        }
+
+        /** Authenticates the client by {@code client_secret_basic}, for a provider that takes no key. */
+        public Builder clientSecret(String secret) {
+            client = Optional.of(ClientCredentials.ofSecret(clientId, requireText(secret, "the client's secret")));
+            return this;
+        }
+
+        /** The scopes to ask for besides {@code openid}; by default {@code profile}. */
+        public Builder scopes(String... names) {
+            scopes = requireWords(names, "a scope");
+            return this;
+        }
+
+        /** All values of {@code acr} that are good enough, the preferred one first. By default every sign-in is. */
+        public Builder levels(String... values) {
+            levels = requireWords(values, "a level");
+            return this;
+        }
+
+        /**
+         * The claims that describe a person; by default {@code sub}, {@code name} and {@code groups}. Each can be a path, such
+         * as {@code realm_access.roles}. What the ID token lacks is taken from the user info.
+         *
+         * @param subject must never change, and no person may be able to choose it; not an e-mail address
+         */
+        public Builder claims(String subject, String name, String groups) {
+            claims = new ClaimNames(
+                    requireText(subject, "a claim"), requireText(name, "a claim"), requireText(groups, "a claim"));
+            return this;
+        }
+
+        /** How long ago at most the person has authenticated at the provider, up to 30 days. By default it decides. */
+        public Builder maxAge(Duration age) {
+            maxAge = Optional.of(requireWithin(age, Duration.ofSeconds(1), LONGEST_MAX_AGE, "the maximum age"));
+            return this;
+        }
+
+        /** How long to wait for each answer of the provider, up to a minute; by default 5 seconds. */
+        public Builder timeout(Duration value) {
+            timeout = requireWithin(value, Duration.ofMillis(1), MAX_TIMEOUT, "the timeout");
+            return this;
+        }
+
+        /**
+         * Makes the provider, without asking it anything.
+         *
+         * @throws IllegalStateException when the client has neither a key nor a secret
+         */
+        public OpenIdProvider build() {
+            ClientCredentials credentials =
+                    client.orElseThrow(() -> new IllegalStateException("give the client a key or a secret"));
+            return new OpenIdProvider(new OpenIdSettings(issuer, credentials, scopes, levels, claims, maxAge, timeout));
+        }
+
+        private static String requireText(String text, String what) {
+            if (text.isBlank()) {
+                throw new IllegalArgumentException(what + " must not be empty");
+            }
+            return text;
+        }
+
+        private static List<String> requireWords(String[] words, String what) {
+            for (String word : words) {
+                if (!word.matches("\\S+")) {
+                    throw new IllegalArgumentException(what + " is one word, not \"" + word + "\"");
+                }
+            }
+            return List.of(words);
+        }
+
+        private static Duration requireWithin(Duration value, Duration min, Duration max, String what) {
+            if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+                throw new IllegalArgumentException(what + " is between " + min + " and " + max + ", not " + value);
+            }
+            return value;
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Signs in the staff of an organisation. */
+package org.tallystick.application.signin;

@@ -1,0 +1,230 @@
+package org.tallystick.application.internal.openid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.tallystick.application.internal.openid.ScriptedProvider.CLIENT;
+import static org.tallystick.application.internal.openid.ScriptedProvider.NONCE;
+import static org.tallystick.application.internal.openid.ScriptedProvider.newKey;
+
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jwt.JWTClaimsSet;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.application.signin.IdentityProvider.Attempt;
+import org.tallystick.application.signin.IdentityProvider.Authenticated;
+import org.tallystick.application.signin.IdentityProvider.ProviderAnswer;
+
+class RelyingPartyTest {
+    private static final ECKey KEY = newKey("first");
+    private static final String VERIFIER = "v".repeat(64);
+    private static final Attempt ATTEMPT =
+            new Attempt(URI.create("https://town.example.org/app/kit/sign-in.html"), "the-state", NONCE, VERIFIER);
+    private static final ProviderAnswer CODE =
+            new ProviderAnswer(Optional.of("the-code"), Optional.empty(), Optional.empty());
+
+    private ScriptedProvider provider;
+    private RelyingParty party;
+
+    @BeforeEach
+    void start() throws Exception {
+        provider = new ScriptedProvider();
+        provider.issue(KEY, good());
+        party = new RelyingParty(
+                new OpenIdSettings(
+                        provider.issuer,
+                        ClientCredentials.ofSecret(CLIENT, "secret"),
+                        List.of("profile"),
+                        List.of("substantial"),
+                        new ClaimNames("sub", "name", "groups"),
+                        Optional.empty(),
+                        Duration.ofMinutes(1)),
+                Clock.systemUTC());
+    }
+
+    @AfterEach
+    void stop() {
+        provider.close();
+    }
+
+    private JWTClaimsSet.Builder good() {
+        return ScriptedProvider.goodClaims(provider.issuer);
+    }
+
+    private void assertRefused(ProviderAnswer callback, String reason) {
+        assertThatThrownBy(() -> party.finish(ATTEMPT, callback)).hasMessage(reason);
+    }
+
+    @Test
+    void asksForACodeWithAChallengeAndKeepsTheVerifier() {
+        assertThat(party.begin(ATTEMPT, false))
+                .hasPath("/auth")
+                .hasParameter("response_type", "code")
+                .hasParameter("scope", "openid profile")
+                .hasParameter("state", "the-state")
+                .hasParameter("nonce", NONCE)
+                .hasParameter("acr_values", "substantial")
+                .hasParameter("code_challenge_method", "S256")
+                .hasNoParameter("prompt")
+                .hasNoParameter("response_mode")
+                .asString()
+                .doesNotContain(VERIFIER);
+        assertThat(party.begin(ATTEMPT, true)).hasParameter("prompt", "login");
+    }
+
+    @Test
+    void keepsTheCodeOutOfLogsAndTrustsNoSessionThatItCannotEnd() {
+        provider.metadata.put("response_modes_supported", List.of("query", "fragment"));
+        provider.metadata.remove("end_session_endpoint");
+
+        assertThat(party.begin(ATTEMPT, false))
+                .hasParameter("response_mode", "fragment")
+                .hasParameter("prompt", "login");
+        assertThat(party.finish(ATTEMPT, CODE).signOut()).isEmpty();
+    }
+
+    @Test
+    void redeemsTheCodeAndNamesThePerson() {
+        Authenticated person = party.finish(ATTEMPT, CODE);
+
+        assertThat(person.subject()).isEqualTo("subject-1");
+        assertThat(person.name()).isEqualTo("Anna de Vries");
+        assertThat(person.groups()).containsExactly("welfare");
+        assertThat(person.signOut().orElseThrow())
+                .hasPath("/logout")
+                .hasParameter("id_token_hint")
+                .hasParameter("post_logout_redirect_uri", ATTEMPT.returnTo().toString());
+        assertThat(provider.receivedAt("/token").get(0).body()).contains("code=the-code", "code_verifier=" + VERIFIER);
+        assertThat(provider.receivedAt("/token").get(0).authorization()).startsWith("Basic ");
+        assertThat(provider.receivedAt("/me")).isEmpty();
+        assertThat(List.of(person, ATTEMPT, CODE).toString()).doesNotContain("subject-1", "Anna", VERIFIER, "the-code");
+    }
+
+    @Test
+    void followsARotationOfKeysAtOnce() throws Exception {
+        party.finish(ATTEMPT, CODE);
+        ECKey next = newKey("second");
+        provider.answer("/keys", 200, new JWKSet(next).toString());
+        assertRefused(CODE, "BadToken");
+
+        provider.issue(next, good());
+        assertThat(party.finish(ATTEMPT, CODE).subject()).isEqualTo("subject-1");
+    }
+
+    @Test
+    void takesWhatTheTokenLacksFromTheUserInfoOfTheSameSubject() throws Exception {
+        provider.issue(KEY, good().claim("groups", null));
+        provider.answer("/me", 200, "{\"sub\":\"subject-1\",\"name\":\"Other\",\"groups\":[\"audit\"]}");
+        Authenticated person = party.finish(ATTEMPT, CODE);
+        assertThat(person.groups()).containsExactly("audit");
+        assertThat(person.name()).isEqualTo("Anna de Vries");
+
+        provider.answer("/me", 200, "{\"sub\":\"subject-2\",\"groups\":[\"audit\"]}");
+        assertRefused(CODE, "BadToken");
+    }
+
+    @Test
+    void refusesAPersonWithoutAName() throws Exception {
+        provider.issue(KEY, good().claim("name", " "));
+        provider.answer("/me", 200, "{\"sub\":\"subject-1\"}");
+        assertRefused(CODE, "BadToken");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "access_denied, SignInCancelled",
+        "unmet_authentication_requirements, LevelTooLow",
+        "temporarily_unavailable, ProviderUnavailable",
+        "<script>, ProviderRefused"
+    })
+    void explainsAnErrorWithoutAskingTheProvider(String error, String reason) {
+        assertRefused(new ProviderAnswer(Optional.of("the-code"), Optional.of(error), Optional.empty()), reason);
+        assertThat(provider.received).isEmpty();
+    }
+
+    @Test
+    void sendsNoCodeThatMayBeAnotherProvidersOrIsNone() {
+        provider.metadata.put("authorization_response_iss_parameter_supported", true);
+        Optional<String> ours = Optional.of(provider.issuer.toString());
+
+        assertRefused(CODE, "BadToken");
+        assertRefused(
+                new ProviderAnswer(CODE.code(), Optional.empty(), Optional.of("https://evil.example.org")), "BadToken");
+        assertRefused(new ProviderAnswer(Optional.of(" "), Optional.empty(), ours), "ProviderRefused");
+        assertRefused(new ProviderAnswer(Optional.of("c".repeat(5000)), Optional.empty(), ours), "ProviderRefused");
+        assertThat(provider.receivedAt("/token")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<html>",
+                "[]",
+                "{}",
+                "{\"token_type\":\"Bearer\",\"access_token\":\"a\"}",
+                "{\"token_type\":\"Bearer\",\"access_token\":\"a\",\"id_token\":\"\"}",
+                "{\"token_type\":\"Bearer\",\"access_token\":\"a\",\"id_token\":\"a.b.c\"}",
+                "{\"token_type\":\"Bearer\",\"access_token\":\"a\",\"id_token\":7}"
+            })
+    void refusesAnAnswerWithoutAToken(String body) {
+        provider.answer("/token", 200, body);
+        assertRefused(CODE, "BadToken");
+    }
+
+    @Test
+    void tellsARefusalFromAProviderThatIsAway() {
+        provider.answer("/token", 400, "{\"error\":\"invalid_grant\"}");
+        assertRefused(CODE, "ProviderRefused");
+        provider.answer("/token", 401, "{\"error\":\"invalid_client\"}");
+        assertRefused(CODE, "ProviderRefused");
+        provider.answer("/token", 503, "{}");
+        assertRefused(CODE, "ProviderUnavailable");
+    }
+
+    @Test
+    void aSlowProviderHoldsOnlyAFewThreads() throws Exception {
+        party.begin(ATTEMPT, false);
+        CountDownLatch waiting = new CountDownLatch(RelyingParty.MAX_CONVERSATIONS);
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        provider.on("/token", exchange -> {
+            waiting.countDown();
+            release.join();
+            ScriptedProvider.send(exchange, 400, "{\"error\":\"invalid_grant\"}");
+        });
+        ExecutorService browsers = Executors.newCachedThreadPool();
+        try {
+            List<? extends Future<?>> slow = Stream.generate(
+                            () -> browsers.submit(() -> assertRefused(CODE, "ProviderRefused")))
+                    .limit(RelyingParty.MAX_CONVERSATIONS)
+                    .toList();
+            assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();
+            assertRefused(CODE, "ProviderBusy");
+            assertThat(party.begin(ATTEMPT, false)).hasPath("/auth");
+
+            release.complete(null);
+            for (Future<?> browser : slow) {
+                browser.get();
+            }
+            assertRefused(CODE, "ProviderRefused");
+        } finally {
+            release.complete(null);
+            browsers.shutdown();
+        }
+    }
+}
