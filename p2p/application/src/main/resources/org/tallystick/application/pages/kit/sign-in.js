@@ -1,0 +1,37 @@
+// What the pages of an application need of the staff's sign-in. The steps themselves have a page of their own, sign-in.html.
+import { card, currentSignIn, el, sharedSignInBar } from '../../parts.js';
+import { SIGN_IN_PAGE, wishToSignIn } from './sign-in/tab.js';
+import { t } from './sign-in/texts.js';
+
+/** @type {HTMLElement | undefined} */
+let bar;
+
+/**
+ * The member of staff who is signed in in this browser, with the key for their requests.
+ * @returns {ReturnType<typeof currentSignIn>} undefined if nobody is, or if the sign-in has ended
+ */
+export function staffSignIn() {
+  return currentSignIn();
+}
+
+/**
+ * What a screen for staff shows to a visitor who is not signed in. After the sign-in the same address is shown again.
+ * @returns {HTMLElement}
+ */
+export function signInCard() {
+  const onclick = () => {
+    wishToSignIn(location.hash);
+    location.assign(SIGN_IN_PAGE);
+  };
+  return card(null, el('p', t('card.hint')), el('button.primary', { onclick }, t('signIn')));
+}
+
+/**
+ * The line for the header of every page: who is signed in, the way to the ledger's page, renewal and signing out.
+ * It is always the same element, and is empty while nobody is signed in.
+ * @returns {HTMLElement}
+ */
+export function signInBar() {
+  bar ??= sharedSignInBar(el('a', { href: new URL('../..', import.meta.url).href }, t('toLedger')));
+  return bar;
+}

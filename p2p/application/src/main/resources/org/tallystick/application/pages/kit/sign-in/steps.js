@@ -1,0 +1,96 @@
+// The steps of a sign-in and a sign-out, without their screens.
+import { SIGN_IN_KEY, shareSignIn, sharedSignIn } from '../../../parts.js';
+import { Key } from '../../../tallystick.js';
+import { ensure } from '../errors.js';
+import { clientFor, read, write } from '../operations.js';
+import { SIGN_IN_PAGE, journey, updateJourney } from './tab.js';
+
+/** @import { Problem } from '../errors.js' */
+
+const BUSY_TRIES = 10;
+const BUSY_PAUSE_MILLIS = 1_000;
+
+/**
+ * Repeats a request while the application has too many conversations with the provider.
+ * @template Answer
+ * @param {() => Promise<Answer>} request
+ * @returns {Promise<Answer>}
+ */
+async function patiently(request) {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await request();
+    } catch (error) {
+      if (/** @type {Problem} */ (error).reason !== 'ProviderBusy' || tries === BUSY_TRIES) {
+        throw error;
+      }
+    }
+    await new Promise((resolve) => setTimeout(resolve, BUSY_PAUSE_MILLIS));
+  }
+}
+
+/** The key stays until its user signs out, so that open tabs go on working after a renewal. It cannot be exported. */
+function ownKey() {
+  return navigator.locks.request(SIGN_IN_KEY, async () => {
+    const kept = await Key.load(SIGN_IN_KEY);
+    if (kept) {
+      return kept;
+    }
+    const key = await Key.generate();
+    await key.save(SIGN_IN_KEY);
+    return key;
+  });
+}
+
+/**
+ * Sends this tab to the provider.
+ * @param {boolean} anew whether the provider must ask again who the person is
+ */
+export async function leaveForProvider(anew) {
+  const client = await clientFor(await ownKey());
+  const { address, state } = await patiently(() => read('BeginSignIn', { anew }, client));
+  updateJourney({ state, isWished: false });
+  location.replace(address);
+}
+
+/**
+ * Has the application check the provider's answer, and tells all tabs of the sign-in.
+ * @param {{state: string, callback: object}} answer
+ * @throws SignInExpired for an answer that this tab does not wait for
+ */
+export async function finishSignIn(answer) {
+  const key = await Key.load(SIGN_IN_KEY);
+  ensure(key && answer.state === journey().state, 'SignInExpired');
+  updateJourney({ state: undefined });
+  const client = await clientFor(key);
+  const { staff, roles, now, until, madeUp, signOut } = await patiently(() =>
+    write('FinishSignIn', answer, { client }),
+  );
+  const endsAt = Date.now() + Date.parse(until) - Date.parse(now);
+  shareSignIn({ ...staff, account: key.account, roles, until, endsAt, madeUp, signOut, page: SIGN_IN_PAGE.href });
+}
+
+/** Signs out all tabs, and deletes the key. */
+export async function forgetSignIn() {
+  await Key.forget(SIGN_IN_KEY);
+  shareSignIn(undefined);
+}
+
+/**
+ * Deletes the key first, so that it is gone whatever happens next, and then has its roles revoked.
+ * @returns {Promise<{isRevoked: boolean, atProvider?: string}>} with the address that ends the provider's session
+ */
+export async function signOut() {
+  const atProvider = sharedSignIn()?.signOut;
+  const key = await Key.load(SIGN_IN_KEY);
+  await forgetSignIn();
+  try {
+    if (key) {
+      await write('SignOut', {}, { client: await clientFor(key) });
+    }
+    return { isRevoked: true, atProvider };
+  } catch (error) {
+    const hasNoRoles = /** @type {Problem} */ (error).reason === 'NotAllowed';
+    return { isRevoked: hasNoRoles, atProvider };
+  }
+}

@@ -1,0 +1,52 @@
+// What one tab remembers while it is away at the provider. Other tabs and other sites cannot set it.
+
+/**
+ * @typedef {object} Journey
+ * @property {string} back the fragment of the application's address at which the person was
+ * @property {boolean} [isWished] the person has pressed the button, and the tab has not yet left for the provider
+ * @property {boolean} [isRenewal] the tab was opened for a renewal, and closes after it
+ * @property {string} [state] of the attempt whose answer the tab waits for
+ */
+
+export const SIGN_IN_PAGE = new URL('../sign-in.html', import.meta.url);
+
+const JOURNEY = `journey ${SIGN_IN_PAGE.pathname}`;
+
+/** @returns {Journey} */
+export function journey() {
+  return JSON.parse(sessionStorage.getItem(JOURNEY) ?? '{"back": ""}');
+}
+
+/** @param {Partial<Journey>} changes */
+export function updateJourney(changes) {
+  sessionStorage.setItem(JOURNEY, JSON.stringify({ ...journey(), ...changes }));
+}
+
+/** @param {string} back the fragment of the address to come back to */
+export function wishToSignIn(back) {
+  updateJourney({ back, isWished: true, isRenewal: false });
+}
+
+/** The address of the application at which the person was. */
+export function backAddress() {
+  const address = new URL('..', SIGN_IN_PAGE);
+  address.hash = journey().back;
+  return address;
+}
+
+/**
+ * The provider's answer in an address, which has it in the query or in the fragment.
+ * @param {URL} address
+ * @returns {{state: string, callback: {code?: string, error?: string, issuer?: string}} | undefined}
+ */
+export function answerIn(address) {
+  const places = [address.searchParams, new URLSearchParams(address.hash.slice(1))];
+  const answer = places.find((parameters) => parameters.has('code') || parameters.has('error'));
+  if (!answer) {
+    return undefined;
+  }
+  const [state = '', code, error, issuer] = ['state', 'code', 'error', 'iss'].map(
+    (name) => answer.get(name) ?? undefined,
+  );
+  return { state, callback: { code, error, issuer } };
+}
