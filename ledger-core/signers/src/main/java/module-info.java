@@ -1,0 +1,11 @@
+/** Signers whose keys stay in a PKCS #11 device or in Vault's transit engine. */
+@SuppressWarnings("requires-automatic") // JNA has no descriptor
+module org.tallystick.signers {
+    requires transitive org.tallystick.core;
+    requires org.slf4j;
+
+    // Only PKCS #11 needs it.
+    requires static com.sun.jna;
+
+    exports org.tallystick.signers;
+}

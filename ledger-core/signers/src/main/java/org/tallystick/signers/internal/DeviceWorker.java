@@ -1,0 +1,223 @@
+package org.tallystick.signers.internal;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.PublicKey;
+import org.tallystick.signers.DeviceException;
+
+/**
+ * Runs a {@link Device} on a thread of its own, so that no caller waits longer than the timeout, whatever the device does.
+ *
+ * <p>While there is a {@link #problem()} callers are turned away at once, and only the thread's own checks reach the device.
+ * So the queue holds at most one task for each waiting caller, and a device that is away is asked twice a second.
+ */
+public final class DeviceWorker {
+    private static final Logger LOG = LoggerFactory.getLogger(DeviceWorker.class);
+    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
+
+    /** The first connection loads a library or sets up TLS, and then logs in and signs twice. */
+    private static final int TIMEOUTS_TO_OPEN = 3;
+
+    /** Begins with no signing domain of the ledger, so its signature authorises nothing. */
+    private static final String TRIAL = "a trial of a key in a device";
+
+    private final Device device;
+    private final Duration timeout;
+    private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, this::newThread);
+    private final AtomicReference<String> problem = new AtomicReference<>();
+    private volatile PublicKey publicKey;
+    private Future<?> nextCheck; // guarded by this
+    private volatile boolean closed; // written under this
+
+    private DeviceWorker(Device device, Duration timeout) {
+        this.device = device;
+        this.timeout = timeout;
+        executor.setRemoveOnCancelPolicy(true);
+    }
+
+    /** Connects; leaves nothing behind if that fails. */
+    public static DeviceWorker start(Device device, Duration timeout) {
+        DeviceWorker worker = new DeviceWorker(device, timeout);
+        try {
+            worker.planCheck(worker.await(worker::connect, timeout.multipliedBy(TIMEOUTS_TO_OPEN)));
+            return worker;
+        } catch (RuntimeException e) {
+            worker.close();
+            throw e;
+        }
+    }
+
+    private Thread newThread(Runnable body) {
+        Thread thread = new Thread(body, "tallystick-signer");
+        thread.setDaemon(true);
+        threads.add(thread);
+        return thread;
+    }
+
+    public PublicKey publicKey() {
+        return publicKey;
+    }
+
+    public Optional<String> problem() {
+        return Optional.ofNullable(problem.get());
+    }
+
+    public Bytes sign(byte[] message) {
+        requireNoProblem();
+        return await(() -> signOrReconnect(message), timeout);
+    }
+
+    private void requireNoProblem() {
+        String known = problem.get();
+        if (known != null) {
+            throw new DeviceException(known);
+        }
+    }
+
+    private <T> T await(Callable<T> work, Duration limit) {
+        Future<T> task = submit(work);
+        try {
+            return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            throw goneAway(new DeviceException("it has not answered within " + limit.toMillis() + " ms"));
+        } catch (ExecutionException e) {
+            throw new DeviceException(problem().orElseGet(() -> sentence(e.getCause())), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new DeviceException("interrupted while waiting for " + device.name(), e);
+        } catch (CancellationException e) {
+            throw new DeviceException(device.name() + " is closed", e);
+        } finally {
+            task.cancel(false);
+        }
+    }
+
+    private synchronized <T> Future<T> submit(Callable<T> work) {
+        if (closed) {
+            throw new DeviceException(device.name() + " is closed");
+        }
+        return executor.submit(work);
+    }
+
+    /** A lost session is the usual reason for a failure. If a new one works, a second failure concerns this message only. */
+    private Bytes signOrReconnect(byte[] message) {
+        requireNoProblem(); // one may have come up while this waited in the queue
+        try {
+            return signVerified(message);
+        } catch (DeviceException first) {
+            LOG.debug("{} failed to sign, and is connected again", device.name(), first);
+        }
+        try {
+            planCheck(connect());
+        } catch (RuntimeException e) {
+            throw goneAway(e);
+        }
+        return signVerified(message);
+    }
+
+    /** A faulty signature must never leave: together with the right one for its message it can reveal the private key. */
+    private Bytes signVerified(byte[] message) {
+        Bytes signature = device.sign(message);
+        if (!verifier.verify(publicKey, message, signature)) {
+            throw new DeviceException("its signature does not fit the public key " + publicKey);
+        }
+        return signature;
+    }
+
+    /** Returns the time until the first check. */
+    private Duration connect() {
+        PublicKey found = device.connect();
+        if (publicKey == null) {
+            publicKey = found;
+        } else if (!publicKey.equals(found)) {
+            throw new DeviceException("it is now " + found + " and was " + publicKey + "; put that key back");
+        }
+        byte[] trial = TRIAL.getBytes(StandardCharsets.US_ASCII);
+        Bytes first = signVerified(trial);
+        if (!first.equals(signVerified(trial))) {
+            throw new DeviceException("it signs one message in two ways; RFC 8032 has one, and secrets depend on it");
+        }
+        return device.keepAlive();
+    }
+
+    private void check() {
+        try {
+            planCheck(problem.get() == null ? keepAliveOrReconnect() : connect());
+            if (problem.getAndSet(null) != null) {
+                LOG.info("{} signs again", device.name());
+            }
+        } catch (RuntimeException | OutOfMemoryError e) { // else there would be no next check
+            LOG.debug("a check failed", goneAway(e));
+        }
+    }
+
+    private Duration keepAliveOrReconnect() {
+        try {
+            return device.keepAlive();
+        } catch (DeviceException e) {
+            return connect();
+        }
+    }
+
+    /** Notes a problem, and returns the exception for it. */
+    private DeviceException goneAway(Throwable reason) {
+        String sentence = sentence(reason);
+        if (problem.getAndSet(sentence) == null && publicKey != null) {
+            LOG.warn("{}", sentence);
+        }
+        planCheck(RECONNECT_PAUSE);
+        return new DeviceException(sentence, reason);
+    }
+
+    private String sentence(Throwable reason) {
+        return device.name() + " cannot sign: "
+                + (reason instanceof DeviceException ? reason.getMessage() : reason.toString());
+    }
+
+    private synchronized void planCheck(Duration delay) {
+        if (nextCheck != null) {
+            nextCheck.cancel(false);
+        }
+        if (!closed) {
+            nextCheck = executor.schedule(this::check, delay.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    public void close() {
+        synchronized (this) {
+            if (!closed) {
+                closed = true;
+                List.copyOf(executor.getQueue()).forEach(task -> ((Future<?>) task).cancel(false));
+                executor.execute(device::close);
+                executor.shutdown();
+            }
+        }
+        if (!SystemRuntime.joinAll(threads, timeout.multipliedBy(2))) {
+            LOG.warn("{} hangs; its thread ends when it answers", device.name());
+        }
+    }
+
+    @Override
+    public String toString() {
+        return device.name();
+    }
+}

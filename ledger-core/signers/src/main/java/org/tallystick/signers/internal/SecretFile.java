@@ -1,0 +1,42 @@
+package org.tallystick.signers.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.tallystick.signers.DeviceException;
+
+/** Reads a PIN or a token when it is needed, so that a new one takes effect without a restart. */
+final class SecretFile {
+    private static final int MAX_BYTES = 8_192;
+
+    private SecretFile() {}
+
+    /**
+     * The first line of a file, which the caller should overwrite. Messages leave out the file's name, where the secret itself
+     * may stand by mistake.
+     *
+     * @param attribute of the address that names the file
+     */
+    static byte[] firstLine(Path file, String attribute) {
+        if (!Files.isRegularFile(file)) {
+            throw new DeviceException(attribute + " names no regular file");
+        }
+        try (InputStream input = Files.newInputStream(file)) {
+            byte[] content = input.readNBytes(MAX_BYTES);
+            int end = 0;
+            while (end < content.length && content[end] != '\n' && content[end] != '\r') {
+                end++;
+            }
+            byte[] line = Arrays.copyOf(content, end);
+            Arrays.fill(content, (byte) 0);
+            if (end == 0 || end == MAX_BYTES) {
+                throw new DeviceException("the first line of the file of " + attribute + " is empty or too long");
+            }
+            return line;
+        } catch (IOException e) {
+            throw new DeviceException("the file of " + attribute + " cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package org.tallystick.signers.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.signers.DeviceException;
+
+/**
+ * Sends requests to Vault with the token that its file has at that moment. For one thread.
+ *
+ * <p>It uses {@link HttpURLConnection}, because the newer client cannot be closed on Java 17, and would leave its threads.
+ */
+final class VaultClient {
+    private static final int MAX_ANSWER_BYTES = 1 << 20;
+    private static final int MAX_ERROR_LENGTH = 200;
+    private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
+
+    private final VaultAddress address;
+    private final int timeoutMillis;
+    private SSLSocketFactory tls; // null until it is needed
+    private HttpURLConnection last;
+
+    VaultClient(VaultAddress address, Duration timeout) {
+        this.address = address;
+        this.timeoutMillis = Math.toIntExact(timeout.toMillis());
+    }
+
+    /** The answer to a GET of a path after {@code /v1/}. */
+    JsonNode get(String path) throws MalformedException {
+        return exchange(path, Optional.empty());
+    }
+
+    JsonNode post(String path, Map<String, Object> body) throws MalformedException {
+        return exchange(path, Optional.of(JsonText.compact(body)));
+    }
+
+    private JsonNode exchange(String path, Optional<String> body) throws MalformedException {
+        String token = token();
+        try {
+            HttpURLConnection connection = open(path, token);
+            if (body.isPresent()) {
+                connection.setDoOutput(true);
+                connection.setRequestProperty("Content-Type", "application/json");
+                try (OutputStream output = connection.getOutputStream()) {
+                    output.write(body.get().getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            int status = connection.getResponseCode();
+            if (status != HttpURLConnection.HTTP_OK) {
+                throw new DeviceException(refusal(status, path) + errorsIn(read(connection.getErrorStream()), token));
+            }
+            return JsonText.parse(read(connection.getInputStream()));
+        } catch (IOException e) {
+            throw new DeviceException("Vault cannot be reached: " + e, e);
+        }
+    }
+
+    /** The JDK would repeat a token that is unfit for a header in its exception. */
+    private String token() {
+        byte[] line = SecretFile.firstLine(address.tokenFile(), VaultAddress.TOKEN_FILE);
+        String token = new String(line, StandardCharsets.ISO_8859_1).strip();
+        if (!TOKEN.matcher(token).matches()) {
+            throw new DeviceException("the first line of " + address.tokenFile() + " is no token");
+        }
+        return token;
+    }
+
+    private HttpURLConnection open(String path, String token) throws IOException {
+        last = (HttpURLConnection)
+                address.server().resolve("/v1/" + path).toURL().openConnection();
+        if (last instanceof HttpsURLConnection secure) {
+            tls = tls == null ? trusting(address.caFile()) : tls;
+            secure.setSSLSocketFactory(tls);
+            secure.setHostnameVerifier((host, session) -> false); // asked only about a name that does not fit
+        }
+        last.setInstanceFollowRedirects(false); // the token would go wherever the answer points
+        last.setUseCaches(false);
+        last.setConnectTimeout(timeoutMillis);
+        last.setReadTimeout(timeoutMillis);
+        last.setRequestProperty("X-Vault-Token", token);
+        last.setRequestProperty("X-Vault-Request", "true");
+        address.namespace().ifPresent(name -> last.setRequestProperty("X-Vault-Namespace", name));
+        return last;
+    }
+
+    private static SSLSocketFactory trusting(Optional<Path> caFile) {
+        try {
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX", JdkProvider.JSSE.get());
+            trust.init(caFile.isPresent() ? certificatesIn(caFile.get()) : null);
+            SSLContext context = SSLContext.getInstance("TLS", JdkProvider.JSSE.get());
+            context.init(null, trust.getTrustManagers(), JdkProvider.random());
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new DeviceException("the certificates of ca-file cannot be read: " + e, e);
+        }
+    }
+
+    private static KeyStore certificatesIn(Path file) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
+        store.load(null, null);
+        CertificateFactory reader = CertificateFactory.getInstance("X.509", JdkProvider.SUN.get());
+        try (InputStream input = Files.newInputStream(file)) {
+            for (Certificate certificate : reader.generateCertificates(input)) {
+                store.setCertificateEntry("ca-" + store.size(), certificate);
+            }
+        }
+        return store;
+    }
+
+    private static byte[] read(InputStream answer) throws IOException {
+        if (answer == null) {
+            return new byte[0];
+        }
+        try (answer) {
+            return answer.readNBytes(MAX_ANSWER_BYTES);
+        }
+    }
+
+    private String refusal(int status, String path) {
+        return switch (status) {
+            case HttpURLConnection.HTTP_FORBIDDEN ->
+                "the token has expired, or its policy does not allow " + path + "; put another into "
+                        + address.tokenFile();
+            case HttpURLConnection.HTTP_NOT_FOUND -> "Vault has no " + path;
+            case HttpURLConnection.HTTP_UNAVAILABLE -> "Vault is sealed or has no active node; unseal it";
+            default -> "Vault has answered " + path + " with status " + status;
+        };
+    }
+
+    /** Vault's own words in brackets; nothing for another answer, such as a proxy's page. */
+    private static String errorsIn(byte[] answer, String token) {
+        try {
+            JsonNode errors = JsonText.parse(answer).members().get("errors");
+            if (errors == null || errors.list(Integer.MAX_VALUE).isEmpty()) {
+                return "";
+            }
+            String first = errors.list(Integer.MAX_VALUE).get(0).text();
+            String line = first.replace(token, "…").replaceAll("\\s+", " ").strip();
+            return " (" + line.substring(0, Math.min(line.length(), MAX_ERROR_LENGTH)) + ")";
+        } catch (MalformedException e) {
+            return "";
+        }
+    }
+
+    /** Closes the idle connection, and forgets the certificates, so that the next request reads them anew. */
+    void disconnect() {
+        if (last != null) {
+            last.disconnect();
+        }
+        last = null;
+        tls = null;
+    }
+}

@@ -1,0 +1,125 @@
+package org.tallystick.signers.internal;
+
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.SignatureScheme;
+import org.tallystick.signers.DeviceException;
+
+/** One version of a key in Vault's transit engine. It renews its token when a third of the token's time has passed. */
+public final class VaultDevice implements Device {
+    private static final Logger LOG = LoggerFactory.getLogger(VaultDevice.class);
+    private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(250);
+    private static final int CHECKS_IN_TIME_LEFT = 4;
+
+    private final VaultAddress address;
+    private final VaultClient client;
+
+    /** Does no I/O. */
+    public VaultDevice(VaultAddress address, Duration timeout) {
+        this.address = address;
+        this.client = new VaultClient(address, timeout);
+    }
+
+    @Override
+    public String name() {
+        return "the key " + address.key() + " in Vault at " + address.server();
+    }
+
+    @Override
+    public PublicKey connect() {
+        client.disconnect();
+        return readKey();
+    }
+
+    private PublicKey readKey() {
+        try {
+            JsonNode key = member(client.get(address.mount() + "/keys/" + address.key()), "data");
+            String type = member(key, "type").text();
+            if (!type.equals("ed25519") || member(key, "derived").truth()) {
+                throw new DeviceException("it must have the type ed25519 without derivation; its type is " + type);
+            }
+            JsonNode version = member(key, "keys").members().get(Integer.toString(address.version()));
+            if (version == null) {
+                throw new DeviceException("it has no version " + address.version() + ", or that is retired");
+            }
+            return new PublicKey(
+                    SignatureScheme.ED25519,
+                    decode(member(version, "public_key").text()));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw notOfVault();
+        }
+    }
+
+    @Override
+    public Bytes sign(byte[] message) {
+        Map<String, Object> request =
+                JsonText.object("input", Base64.getEncoder().encodeToString(message), "key_version", address.version());
+        try {
+            JsonNode answer = client.post(address.mount() + "/sign/" + address.key(), request);
+            String signature = member(member(answer, "data"), "signature").text(); // vault:vVERSION:BASE64
+            return decode(signature.substring(signature.lastIndexOf(':') + 1));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw notOfVault();
+        }
+    }
+
+    @Override
+    public Duration keepAlive() {
+        readKey();
+        try {
+            return renewToken();
+        } catch (DeviceException | MalformedException e) { // a policy may forbid it, as when an agent renews the token
+            LOG.debug("the token for {} cannot be renewed", name());
+            return CHECK_INTERVAL;
+        }
+    }
+
+    /** Returns the time until the token should be looked at again. */
+    private Duration renewToken() throws MalformedException {
+        JsonNode token = member(client.get("auth/token/lookup-self"), "data");
+        long secondsLeft = seconds(token, "ttl");
+        long lifetime = seconds(token, "creation_ttl");
+        if (lifetime == 0) {
+            return CHECK_INTERVAL; // it never expires
+        }
+        if (3 * secondsLeft <= 2 * lifetime && member(token, "renewable").truth()) {
+            secondsLeft = seconds(member(client.post("auth/token/renew-self", Map.of()), "auth"), "lease_duration");
+        }
+        long millis = Duration.ofSeconds(secondsLeft).toMillis() / CHECKS_IN_TIME_LEFT;
+        return Duration.ofMillis(Math.max(MIN_CHECK_INTERVAL.toMillis(), Math.min(millis, CHECK_INTERVAL.toMillis())));
+    }
+
+    private static long seconds(JsonNode object, String name) throws MalformedException {
+        return member(object, name).number(0, Integer.MAX_VALUE);
+    }
+
+    private static JsonNode member(JsonNode object, String name) throws MalformedException {
+        JsonNode member = object.members().get(name);
+        if (member == null) {
+            throw object.expected("a member " + name);
+        }
+        return member;
+    }
+
+    private static Bytes decode(String base64) {
+        return Bytes.wrap(Base64.getDecoder().decode(base64));
+    }
+
+    /** Without the parser's message, which may quote the answer, and so the token. */
+    private static DeviceException notOfVault() {
+        return new DeviceException("the answer is not one of Vault's transit engine; check the address");
+    }
+
+    @Override
+    public void close() {
+        client.disconnect();
+    }
+}

@@ -1,0 +1,2 @@
+/** The protocols of the devices. Nothing here is promised to stay. */
+package org.tallystick.signers.internal;
