@@ -1,4 +1,4 @@
-# For scripts that need other programs; they set root first. Gives the functions tools, java_25 and acceptance_tools.
+# For scripts that need other programs; they set root first. Gives the functions tools, java_25, vault_program and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$PATH:$root/target/tools/usr/bin"
@@ -55,9 +55,22 @@ find_java_25() {
     return 1
 }
 
+# Puts HashiCorp's vault on the path, for the tests of keys in its transit engine. Debian has none.
+vault_program() {
+    PATH=$PATH:$root/target/tools/vault/bin
+    command -v vault >/dev/null 2>&1 && return 0
+    if command -v micromamba >/dev/null 2>&1; then
+        echo "Installing Vault from conda-forge" >&2
+        micromamba create -q -y -p "$root/target/tools/vault" -c conda-forge vault >/dev/null && return 0
+    fi
+    echo "No vault found, so VaultKeysIT will be skipped: put it on the path." >&2
+}
+
 # Installs all that the acceptance tier starts.
 acceptance_tools() {
-    tools chromium:chromium esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
+    tools softhsm2-util:softhsm2 pkcs11-tool:opensc \
+        chromium:chromium esbuild:esbuild curl:curl jq:jq openssl:openssl xxd:xxd initdb:postgresql \
         pgbouncer:pgbouncer nginx:nginx-light node:nodejs promtool:prometheus systemd-analyze:systemd
     java_25
+    vault_program
 }

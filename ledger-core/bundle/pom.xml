@@ -64,6 +64,7 @@
                 <collect from="ledger-core/bom" as="bom" />
                 <collect from="ledger-core/testkit" as="testkit" />
                 <collect from="ledger-core/contracts" as="contracts" />
+                <collect from="ledger-core/signers" as="signers" />
                 <collect from="ledger-core/node" as="node" />
                 <collect from="ledger-core/spring-boot-starter" as="spring-boot-starter" />
                 <collect from="storage" as="storage" />

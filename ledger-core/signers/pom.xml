@@ -20,8 +20,10 @@
       <artifactId>tallystick-ledger-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Only for hosts with a PKCS #11 device. -->
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -34,4 +36,44 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Everything that is not listed here is refused. -->
+            <id>allowed-dependencies</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>This module may use only the libraries listed in its pom.xml; bring another one in deliberately.</message>
+                  <excludes>
+                    <exclude>*:*:*:*:compile</exclude>
+                    <exclude>*:*:*:*:runtime</exclude>
+                    <exclude>*:*:*:*:provided</exclude>
+                  </excludes>
+                  <includes>
+                    <include>org.tallystick:tallystick-ledger-core</include>
+                    <include>net.java.dev.jna:jna</include>
+                    <include>org.bouncycastle:bcprov-jdk18on</include>
+                    <include>org.bouncycastle:bcutil-jdk18on</include>
+                    <include>org.bouncycastle:bcpkix-jdk18on</include>
+                    <include>com.google.protobuf:protobuf-java</include>
+                    <include>org.ow2.asm:asm</include>
+                    <include>org.slf4j:slf4j-api</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -50,6 +50,7 @@ module org.tallystick.core {
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,
+            org.tallystick.signers,
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.contract to
@@ -61,6 +62,7 @@ module org.tallystick.core {
             org.tallystick.node,
             org.tallystick.p2p,
             org.tallystick.projection,
+            org.tallystick.signers,
             org.tallystick.spring,
             org.tallystick.storage,
             org.tallystick.testkit;
@@ -77,6 +79,7 @@ module org.tallystick.core {
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,
+            org.tallystick.signers,
             org.tallystick.spring,
             org.tallystick.storage,
             org.tallystick.testkit;

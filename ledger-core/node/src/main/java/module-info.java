@@ -7,6 +7,7 @@ module org.tallystick.node {
     requires transitive org.tallystick.p2p;
     requires transitive org.tallystick.projection;
     requires transitive org.tallystick.storage;
+    requires transitive org.tallystick.signers;
     requires java.logging;
     requires org.slf4j;
 

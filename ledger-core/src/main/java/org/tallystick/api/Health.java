@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 import org.tallystick.proof.RecoveryNotice;
 
@@ -303,6 +304,19 @@ public sealed interface Health {
         }
 
         /**
+         * The voting key cannot sign, as when its device is away. The node answers reads, and neither votes nor follows blocks.
+         *
+         * @param reason the last error of the key
+         */
+        record KeyUnavailable(String reason) implements StallReport {
+            @Override
+            public String suggestion() {
+                return "This validator cannot vote: " + reason + ". The node resumes within about 10 seconds after the"
+                        + " key signs again.";
+            }
+        }
+
+        /**
          * The heap was full. The node is reopened from its disk, after pauses of up to 10 s.
          *
          * @param reason the error, and the contract if it occurred in one
@@ -381,6 +395,14 @@ public sealed interface Health {
             @Override
             public String suggestion() {
                 return "The store failed: " + message + ". Free disk space or repair the disk, then restart the node.";
+            }
+        }
+
+        /** A voting key could not sign. An open ledger waits for it instead: see {@link StallReport.KeyUnavailable}. */
+        record KeyFailed(PublicKey key, String message) implements Failure {
+            @Override
+            public String suggestion() {
+                return "The voting key failed: " + message + ". The node goes on when the key signs again.";
             }
         }
 

@@ -87,8 +87,9 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Adds a voting key, used as soon as the ledger lists it for this node: keys are replaced without a pause. While it
-     * throws, as one in a device that is offline, the node does not vote, and tries again twice a second.
+     * Adds a voting key, used as soon as the ledger lists it for this node: keys are replaced without a pause. It must
+     * answer or throw within seconds, as consensus waits for it. If it throws three times in a row, as one in a device that is
+     * away, the node is {@linkplain Health.StallReport.KeyUnavailable stalled} until it signs again.
      */
     public LedgerBuilder additionalValidatorKey(Signer value) {
         furtherKeys.add(Objects.requireNonNull(value, "key"));

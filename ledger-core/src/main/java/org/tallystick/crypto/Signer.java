@@ -9,7 +9,8 @@ public interface Signer {
     PublicKey publicKey();
 
     /**
-     * Signs a message. The same message gives the same signature.
+     * Signs a message. The same message gives the same signature. A key in a device may block for seconds, and throws a
+     * {@link org.tallystick.model.LedgerException} while the device is away; the call may then be repeated.
      *
      * @param message the whole message as {@link SigningDomain} lays it out, not a digest of it
      */

@@ -130,6 +130,7 @@ final class LoadedApplication implements NodeApplication.Values {
 
     @Override
     public Signer signer(String name) {
-        return read(keyOf(name), settings::openOrCreateKey);
+        String key = keyOf(name);
+        return read(key, place -> settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY));
     }
 }

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,13 +30,9 @@ import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
-import org.tallystick.crypto.KeyFile;
-import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -47,12 +42,14 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
 import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
+import org.tallystick.signers.DeviceSigner;
 import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -65,19 +62,24 @@ public final class NodeSettings implements AutoCloseable {
     /** The name of the key in an account's key file. */
     public static final String ACCOUNT_KEY = "account";
 
+    /** The name of the key in a governor's recovery file. */
+    public static final String RECOVERY_KEY = "recovery";
+
     /** The name of a ledger that {@link #alone} founds. */
     public static final String DEVELOPMENT_NETWORK = "development";
+
+    private static final String DEVELOPER = "developer";
 
     /** HOST:PORT; the brackets around an IPv6 address are no part of the first group. */
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})");
 
     private static final Pattern LOOPBACK_HOST = Pattern.compile("localhost|127\\..*|::1");
-    private static final int PASSPHRASE_BYTES = 24;
 
     private final String prefix;
     private final Map<Setting, String> given;
     private final Map<String, String> givenToApplication;
-    private LoadedApplication application;
+    private final NodeKeys keys = new NodeKeys(this);
+    private LoadedApplication application; // guarded by this
 
     /**
      * Copies the values.
@@ -141,14 +143,15 @@ public final class NodeSettings implements AutoCloseable {
         return node;
     }
 
-    Signer openOrCreateKey(String name) {
-        createPassphrase();
-        return KeyFile.openOrCreate(file(name), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
+    NodeKeys keys() {
+        return keys;
     }
 
     /** Ends the connections to devices. Their signers then throw. */
     @Override
-    public void close() {}
+    public void close() {
+        keys.close();
+    }
 
     /** The given value of a setting, or else its preset, without surrounding white space. Empty means not set. */
     public String text(Setting setting) {
@@ -194,7 +197,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Parses a value; turns the parser's {@link IllegalArgumentException} into one that names the setting. */
-    private <T> T read(Setting setting, Function<String, T> parser) {
+    <T> T read(Setting setting, Function<String, T> parser) {
         try {
             return parser.apply(text(setting));
         } catch (NumberFormatException e) {
@@ -242,9 +245,28 @@ public final class NodeSettings implements AutoCloseable {
         return Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
     }
 
-    /** Opens the key file of the organisation's account, which must exist. */
-    public PrivateKey account() {
-        return KeyFile.open(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
+    /** The entry that makes this node a validator: with the key of {@link Setting#VALIDATOR_KEY}, or else that of its file. */
+    public Validator validator(String name) {
+        Identity identity = identity();
+        Signer voting = keys.votingDevice()
+                .or(identity::validatorKey)
+                .orElseThrow(() -> wrong(Setting.VALIDATOR_KEY, path(Setting.KEYS) + " has no voting key"));
+        return new Validator(name, voting.publicKey(), identity.nodeId());
+    }
+
+    /** Opens the key of the organisation's account, which must exist: a key file's, or one in a device. */
+    public Signer account() {
+        return read(Setting.ACCOUNT, place -> keys.open(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
+    }
+
+    /** Opens the governor's recovery key, in a file or a device. A file that is missing is made if {@code creates}. */
+    public Signer recoveryKey(boolean creates) {
+        String setting = Setting.RECOVERY_KEY.key();
+        return read(
+                Setting.RECOVERY_KEY,
+                place -> creates
+                        ? keys.openOrCreate(setting, place, RECOVERY_KEY)
+                        : keys.open(setting, place, RECOVERY_KEY));
     }
 
     /**
@@ -252,11 +274,10 @@ public final class NodeSettings implements AutoCloseable {
      * key.
      */
     public AccountClient client(Ledger ledger) {
+        Signer key = account();
         return read(
                 Setting.ACCOUNT_ID,
-                id -> id.isEmpty()
-                        ? ledger.account(account())
-                        : ledger.account(AccountId.fromHex(id), List.of(account())));
+                id -> id.isEmpty() ? ledger.account(key) : ledger.account(AccountId.fromHex(id), List.of(key)));
     }
 
     /** The store, not yet opened. */
@@ -265,29 +286,12 @@ public final class NodeSettings implements AutoCloseable {
                 .witnessedBy(file("store.witness"), Set.copyOf(each(Setting.DECLARE_LOSS, code -> code)));
     }
 
-    /** Makes the directory, a random passphrase and the keys of node, account and application, as far as they are missing. */
+    /** Makes the directory, a random passphrase and the key files of node, account and application, as far as they are missing. */
     public Identity createKeys() {
-        createPassphrase();
-        Identity identity = Identity.openOrCreate(path(Setting.KEYS), secret(Setting.PASSPHRASE_FILE));
-        KeyFile.openOrCreate(path(Setting.ACCOUNT), ACCOUNT_KEY, secret(Setting.PASSPHRASE_FILE));
+        Identity identity = keys.createIdentity();
+        read(Setting.ACCOUNT, place -> keys.openOrCreate(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
         loadedApplication().ifPresent(loaded -> loaded.application().signers().forEach(loaded::signer));
         return identity;
-    }
-
-    private void createPassphrase() {
-        try {
-            if (!Files.isDirectory(path(Setting.DIRECTORY))) {
-                OwnerOnlyFile.directory(path(Setting.DIRECTORY));
-            }
-            if (!Files.exists(path(Setting.PASSPHRASE_FILE)) && !Files.exists(path(Setting.KEYS))) {
-                byte[] random = new byte[PASSPHRASE_BYTES];
-                JdkProvider.random().nextBytes(random);
-                OwnerOnlyFile.create(
-                        path(Setting.PASSPHRASE_FILE), Base64.getUrlEncoder().encode(random), JdkProvider.random());
-            }
-        } catch (IOException e) {
-            throw wrong(Setting.DIRECTORY, e.getMessage() + " cannot be written");
-        }
     }
 
     /** Begins a genesis with the engine bft, the built-in contracts, and the code of other contracts. */
@@ -320,13 +324,13 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The genesis of a ledger with one validator and one governor. */
     public static Genesis alone(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
-        return alone(founding(DEVELOPMENT_NETWORK, contracts), identity, governor);
+        return alone(founding(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
     }
 
-    private static Genesis alone(Genesis.Builder genesis, Identity identity, PublicKey governor) {
-        return genesis.validator(identity.validator("developer"))
+    private static Genesis alone(Genesis.Builder genesis, Validator validator, PublicKey governor) {
+        return genesis.validator(validator)
                 .governance(
-                        new Governance(List.of(new Governor("developer", AccountCodec.idOf(governor), governor)), 1, 1))
+                        new Governance(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor)), 1, 1))
                 .build();
     }
 
@@ -385,7 +389,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /**
-     * A node without services. In development this founds its ledger, once.
+     * A node without {@linkplain #addServices services}. In development this founds its ledger, once.
      *
      * @param contracts the host's typed clients; the node consents to exactly their code
      */
@@ -395,12 +399,16 @@ public final class NodeSettings implements AutoCloseable {
                 .storage(storage())
                 .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
+            createKeys();
             Genesis.Builder begun = foundingWithApplication(DEVELOPMENT_NETWORK, contracts);
             GenesisFile.save(
-                    path(Setting.GENESIS), alone(begun, createKeys(), account().publicKey()));
+                    path(Setting.GENESIS),
+                    alone(begun, validator(DEVELOPER), account().publicKey()));
         }
         Genesis genesis = genesis();
         withThoseOfApplication(contracts).forEach(node::contract);
+        keys.votingDevice().ifPresent(node::additionalValidatorKey);
+        node.service(keys.warnings());
         governor().ifPresent(node::governor);
         each(Setting.ACCEPTED_CODE, text -> node.acceptCode(Hash.fromHex(text)));
         if (flag(Setting.ACCEPT_DECIDED_CODE)) {
@@ -431,7 +439,7 @@ public final class NodeSettings implements AutoCloseable {
                 return Optional.of(read(setting, AccountId::fromHex));
             }
         }
-        return Files.exists(path(Setting.ACCOUNT))
+        return DeviceSigner.isAddress(text(Setting.ACCOUNT)) || Files.exists(path(Setting.ACCOUNT))
                 ? Optional.of(AccountCodec.idOf(account().publicKey()))
                 : Optional.empty();
     }

@@ -9,7 +9,9 @@ public enum Setting {
     APPLICATION("", "The name of an application on the class path that runs in this node; none if empty"),
     GENESIS("genesis.json", "The genesis file"),
     KEYS("node.p12", "The file with the node's keys"),
-    ACCOUNT("account.p12", "The file with the key that signs this organisation's calls"),
+    VALIDATOR_KEY("", "The pkcs11: or vault: address of the voting key; the one in the node's file if empty"),
+    RECOVERY_KEY("recovery.p12", "The file or device with the governor's recovery key"),
+    ACCOUNT("account.p12", "The file or device with the key that signs this organisation's calls"),
     ACCOUNT_ID("", "The id of that account, if it began with another key"),
     PASSPHRASE_FILE("passphrase", "The file with the passphrase of the key files"),
     LISTEN("127.0.0.1:30303", "HOST:PORT on which other nodes connect"),
@@ -66,8 +68,8 @@ public enum Setting {
         return meaning;
     }
 
-    /** Whether only the program has it; a host has a bean for its database. */
+    /** Whether only the program has it; a host has a bean for its database, and signs no recovery. */
     public boolean isOfProgram() {
-        return name().startsWith("DATABASE");
+        return name().startsWith("DATABASE") || this == RECOVERY_KEY;
     }
 }

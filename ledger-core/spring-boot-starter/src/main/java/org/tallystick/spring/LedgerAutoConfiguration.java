@@ -1,8 +1,11 @@
 package org.tallystick.spring;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -24,6 +27,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.contract.Contract;
+import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
@@ -56,15 +60,22 @@ public final class LedgerAutoConfiguration {
                 .toList();
         List<String> known = Stream.concat(all.stream().map(Setting::key), Stream.of("enabled", "propose-releases"))
                 .map(PREFIX::concat)
-                .toList();
-        rejectUnknownProperties(environment, known);
+                .collect(Collectors.toCollection(ArrayList::new));
         Map<Setting, String> given = new EnumMap<>(Setting.class);
         Binder binder = Binder.get(environment);
         for (Setting setting : all) {
             binder.bind(PREFIX + setting.key(), Bindable.listOf(String.class))
                     .ifBound(items -> given.put(setting, String.join(",", items)));
         }
-        return new NodeSettings(PREFIX, given);
+        Map<String, String> ofApplication = new HashMap<>();
+        for (NodeApplication.Option option : new NodeSettings(PREFIX, given).applicationOptions()) {
+            String name = PREFIX + Setting.APPLICATION.key() + "." + option.key();
+            known.add(name);
+            binder.bind(name, Bindable.listOf(String.class))
+                    .ifBound(items -> ofApplication.put(option.key(), String.join(",", items)));
+        }
+        rejectUnknownProperties(environment, known);
+        return new NodeSettings(PREFIX, given, ofApplication);
     }
 
     /** As Spring does, this leaves out the process's environment and system properties, which other programs write too. */
@@ -104,9 +115,7 @@ public final class LedgerAutoConfiguration {
             LedgerTables tables,
             ListenerWarnings listeners,
             List<LedgerCustomizer> customizers) {
-        tables.projection().ifPresent(builder::service);
-        builder.service(listeners);
-        settings.gateway().ifPresent(builder::service);
+        settings.addServices(builder.service(listeners), tables.projection());
         customizers.forEach(customizer -> customizer.customize(builder));
         return builder.open();
     }

@@ -88,6 +88,9 @@ public final class NodeLifecycle {
     }
 
     String logLine(Failure failure) {
+        if (failure instanceof Failure.KeyFailed) {
+            return "node " + name + " waits for its key: " + SafeText.line(failure.suggestion());
+        }
         String what =
                 awaitsConsent(failure) ? " waits for its operator's consent: " : " has FAILED and left the network: ";
         return "node " + name + what + SafeText.line(failure.suggestion());
@@ -95,6 +98,9 @@ public final class NodeLifecycle {
 
     /** Stops the node for something that was thrown. */
     public void fail(Throwable thrown) {
+        if (failure().filter(Failure.KeyFailed.class::isInstance).isPresent()) {
+            return; // the key's exception has only unwound the engine
+        }
         try {
             LOG.error("node {} stops after an unexpected error", name, SafeText.thrown(thrown));
         } finally {

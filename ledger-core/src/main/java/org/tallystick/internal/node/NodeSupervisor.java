@@ -39,7 +39,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Restarts a node after a temporary failure of its disk, or a shortage of memory. What the failed step has left is not known,
+ * Restarts a node after a temporary failure of its disk or its key, or a shortage of memory. What the failed step has left is not known,
  * so the failed node is not used again: from then on it neither sends nor votes, and only answers reads. When the storage
  * is writable again, it is closed and another is created from what the disk has, which is what a restart of the process
  * would do. What the application holds outlives the nodes: it has a {@link LedgerNode}, subscriptions, and threads for its
@@ -75,7 +75,7 @@ public final class NodeSupervisor {
     private volatile Optional<AttachmentService> attachments = Optional.empty();
     private volatile boolean closed; // written under this
     private volatile boolean away; // nothing is open here
-    private volatile String trouble = "";
+    private volatile Trouble trouble = new Trouble("");
     private volatile Optional<Failure> end = Optional.empty();
     private Duration pause = FIRST_PAUSE; // on the care thread
     private volatile boolean cannotSetAside;
@@ -197,14 +197,14 @@ public final class NodeSupervisor {
 
     /** The node has stopped; on any of its threads. */
     void failed(Failure failure) {
-        Optional<String> passing = passingTrouble(failure);
+        Optional<Trouble> passing = Trouble.of(failure);
         if (passing.isPresent()) {
             trouble = passing.get();
             if (node != null) { // else it is being opened, which looks for a failure at the end
                 care.execute(this::tryIfFailed);
             }
         } else if (failure instanceof Failure.StoreDamaged damaged && !isHopeless() && node != null) {
-            trouble = damaged.message();
+            trouble = new Trouble(damaged.message());
             away = true; // so that it is not taken for the end
             care.execute(this::replaceDamaged);
         } else if (failure instanceof Failure.VersionMissing && node != null) {
@@ -235,25 +235,6 @@ public final class NodeSupervisor {
                 cannotOpen(e);
             }
         }
-    }
-
-    /**
-     * The message of a failure that may be over in a moment. Memory is short for all threads while one query or call of a
-     * contract takes the whole heap, and is free again when that has ended with its own error.
-     */
-    private static Optional<String> passingTrouble(Failure failure) {
-        if (failure instanceof Failure.StorageFailed storage) {
-            return Optional.of(storage.message());
-        } else if (failure instanceof Failure.Internal internal) {
-            return Optional.of(internal.message()).filter(NodeSupervisor::isOfMemory);
-        } else if (failure instanceof Failure.ContractError error) {
-            return Optional.of(error.message()).filter(NodeSupervisor::isOfMemory);
-        }
-        return Optional.empty();
-    }
-
-    private static boolean isOfMemory(String trouble) {
-        return trouble.contains(OutOfMemoryError.class.getName());
     }
 
     /** Opens the store, or when that is damaged, a new one that is filled from peers. */
@@ -293,7 +274,7 @@ public final class NodeSupervisor {
         }
         try {
             leave();
-            quarantine(trouble);
+            quarantine(trouble.message());
             take(openNode()); // if it could not be quarantined: for reads, until damage is found again
         } catch (RuntimeException | Error e) { // an error may pass too, as when memory was short
             cannotOpen(e);
@@ -303,21 +284,21 @@ public final class NodeSupervisor {
     /** Closes the current node. */
     private void leave() {
         away = true;
-        node.close(new LedgerException("the node is being reopened: " + trouble));
+        node.close(new LedgerException("the node is being reopened: " + trouble.message()));
     }
 
     /** No node is open; retries unless the store is damaged. */
     private void cannotOpen(Throwable why) {
         if (why instanceof StorageException storage && storage.kind() == StorageException.Kind.CORRUPT) {
-            trouble = why.getMessage();
+            trouble = new Trouble(why.getMessage());
             LOG.error("the damaged store cannot be replaced", why);
-            end = Optional.of(new Failure.StoreDamaged(trouble));
+            end = Optional.of(new Failure.StoreDamaged(trouble.message()));
         } else if (why instanceof StorageException) {
-            trouble = why.getMessage();
-            LOG.warn("storage is still unavailable: {}", trouble);
+            trouble = new Trouble(why.getMessage());
+            LOG.warn("storage is still unavailable: {}", trouble.message());
             tryLater();
         } else { // such as an address that is in use by now
-            trouble = why.toString();
+            trouble = new Trouble(why.toString());
             LOG.warn("reopening the node failed; it will be retried", why);
             tryLater();
         }
@@ -345,6 +326,12 @@ public final class NodeSupervisor {
             return;
         }
         try {
+            Optional<Trouble> ofKey = trouble.ofKeyNow(config.validatorKeys());
+            if (ofKey.isPresent()) {
+                trouble = ofKey.get();
+                tryLater();
+                return;
+            }
             config.storage().probe();
             leave();
             NodeParts revived = openNode();
@@ -380,9 +367,7 @@ public final class NodeSupervisor {
             return new Health.Stalled(new StallReport.VersionNeeded(awaited.get()));
         }
         if (isWaiting()) {
-            String why = trouble;
-            return new Health.Stalled(
-                    isOfMemory(why) ? new StallReport.OutOfMemory(why) : new StallReport.StorageUnavailable(why));
+            return new Health.Stalled(trouble.report(node.lifecycle().failure()));
         }
         Health now = node.health().health();
         boolean failedMeanwhile = now instanceof Health.Failed
@@ -415,11 +400,7 @@ public final class NodeSupervisor {
     /** Whether another node is to replace the current one. */
     boolean isWaiting() {
         return away
-                || (revives
-                        && node.lifecycle()
-                                .failure()
-                                .flatMap(NodeSupervisor::passingTrouble)
-                                .isPresent());
+                || (revives && node.lifecycle().failure().flatMap(Trouble::of).isPresent());
     }
 
     NodeCode code() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.api.Health.Failure;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.Bytes;
@@ -40,6 +41,13 @@ class PatientSignerTest {
         failures.set(2);
         assertThat(signer.sign(new byte[1])).isEqualTo(key.sign(new byte[1]));
         assertThat(lifecycle.isAlive()).isTrue();
+    }
+
+    @Test
+    void theEngineWaitsForThreeAttemptsAndNoLonger() {
+        failures.set(3);
+        assertThatThrownBy(() -> signer.sign(new byte[1])).hasMessage("the device is away");
+        assertThat(lifecycle.failure()).contains(new Failure.KeyFailed(key.publicKey(), "the device is away"));
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.KeyFileException;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
+import org.tallystick.signers.DeviceException;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
 
@@ -33,7 +34,7 @@ enum Exit {
     IN_USE("the store or a port is in use"),
     CONTRACTS("a jar or a contract's code cannot be used, or differs"),
     DAMAGED("a store or backup is damaged, or the disk fails"),
-    NOT_READY("the node does not run, or calls cannot become final"),
+    NOT_READY("the node does not run, a key's device is away, or calls cannot become final"),
     ATTENTION("the ledger works, but something needs attention"),
     UNKNOWN("the outcome is not known; look before you repeat it"),
     REJECTED("the ledger rejected or reverted it"),
@@ -109,6 +110,8 @@ enum Exit {
             return REJECTED;
         } else if (fault instanceof KeyFileException) {
             return KEYS;
+        } else if (fault instanceof DeviceException) { // not KEYS, after which a service manager gives up
+            return NOT_READY;
         } else if (fault instanceof TransportException) {
             return IN_USE;
         } else if (isFailingDisk(fault) || isFailingDisk(fault.getCause())) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
@@ -22,6 +21,7 @@ import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -33,10 +33,12 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.signers.DeviceSigner;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -74,36 +76,21 @@ final class FoundingCommands {
             if (Files.exists(file)) {
                 throw Exit.USAGE.because(file.getParent() + " has a node already; give another --directory");
             }
-            Validator validator = settings.createKeys().validator(name);
-            Path recovery = settings.file("recovery.p12");
+            settings.createKeys();
             AccountId account = AccountCodec.idOf(settings.account().publicKey());
-            PrivateKey recoveryKey =
-                    KeyFile.openOrCreate(recovery, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
-            MemberCard card = new MemberCard(validator, new Governor(name, account, recoveryKey.publicKey()));
+            Governor governor =
+                    new Governor(name, account, settings.recoveryKey(true).publicKey());
+            MemberCard card = new MemberCard(settings.validator(name), governor);
             if (!Files.exists(settings.file(Tallystick.FILE))) {
-                writeText(settings.file(Tallystick.FILE), settingsTemplate());
+                writeText(settings.file(Tallystick.FILE), SettingsTemplate.of(settings, listen));
             }
             writeText(file, JsonText.print(card.json()));
-            return new Reply(
-                    Exit.OK,
-                    "Send " + file
-                            + " to the others; it has only public keys.\nBack up the .p12 files, and apart from them the passphrase.\nThen take "
-                            + recovery + " off this machine.",
-                    card.json());
-        }
-
-        /** Lists every setting with its meaning. All but {@code listen} are commented out. */
-        private String settingsTemplate() {
-            StringJoiner text = new StringJoiner("\n");
-            for (Setting setting : Setting.values()) {
-                if (setting == Setting.DIRECTORY) {
-                    continue; // the file is in it
-                }
-                String line =
-                        setting == Setting.LISTEN ? "listen=" + listen : "#" + setting.key() + "=" + setting.preset();
-                text.add("# " + setting.meaning() + ".\n" + line + "\n");
+            String advice = "Send " + file + " to the others; it has only public keys.\n"
+                    + "Back up the .p12 files, and apart from them the passphrase.";
+            if (!DeviceSigner.isAddress(settings.text(Setting.RECOVERY_KEY))) {
+                advice += "\nThen take " + settings.path(Setting.RECOVERY_KEY) + " off this machine.";
             }
-            return text.toString();
+            return new Reply(Exit.OK, advice, card.json());
         }
     }
 
@@ -269,26 +256,59 @@ final class FoundingCommands {
                 description = "Write the account's key unprotected, for the page.")
         private Path exported;
 
+        @Option(
+                names = "--card",
+                paramLabel = "FILE",
+                description = "Write this node's card with its present voting key.")
+        private Path card;
+
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.settings();
             Identity identity = settings.identity();
-            PrivateKey key = made == null ? settings.account() : PrivateKey.generate(JdkProvider.random());
-            if (made != null) {
-                KeyFile.create(made, NodeSettings.ACCOUNT_KEY, key, settings.secret(Setting.PASSPHRASE_FILE));
-            }
+            Signer key = made == null ? settings.account() : newKey(settings);
             if (exported != null) {
-                OwnerOnlyFile.create(
-                        exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
+                export(key);
+            }
+            if (card != null) {
+                MemberCard first = MemberCard.read(settings.file(MemberCard.FILE));
+                MemberCard present =
+                        new MemberCard(settings.validator(first.validator().name()), first.governor());
+                writeText(card, JsonText.print(present.json()));
             }
             Map<String, Object> keys = new LinkedHashMap<>();
             keys.put("account", AccountCodec.idOf(key.publicKey()));
             keys.put("signer", key.publicKey());
             keys.put("node", identity.nodeId());
-            identity.validatorKey().ifPresent(voting -> keys.put("voting", voting.publicKey()));
+            if (identity.validatorKey().isPresent()
+                    || !settings.text(Setting.VALIDATOR_KEY).isEmpty()) {
+                keys.put("voting", settings.validator("any").key());
+            }
+            settings.application().ifPresent(application -> {
+                NodeApplication.Values values = settings.applicationValues().orElseThrow();
+                for (String signer : application.signers()) {
+                    keys.put(
+                            signer + "-account",
+                            AccountCodec.idOf(values.signer(signer).publicKey()));
+                }
+            });
             StringBuilder text = new StringBuilder();
-            keys.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-8s%s\n", name, value)));
+            keys.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-7s %s\n", name, value)));
             return new Reply(Exit.OK, text.toString(), keys);
+        }
+
+        private Signer newKey(NodeSettings settings) {
+            PrivateKey key = PrivateKey.generate(JdkProvider.random());
+            KeyFile.create(made, NodeSettings.ACCOUNT_KEY, key, settings.secret(Setting.PASSPHRASE_FILE));
+            return key;
+        }
+
+        private void export(Signer signer) throws IOException {
+            if (!(signer instanceof PrivateKey key)) {
+                throw Exit.USAGE.because("the account's key is in a device, which does not give it out");
+            }
+            OwnerOnlyFile.create(
+                    exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
         }
     }
 }

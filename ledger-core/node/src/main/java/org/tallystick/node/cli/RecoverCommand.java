@@ -17,7 +17,7 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.crypto.KeyFile;
-import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.contract.ConfigChanges;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
@@ -65,7 +65,10 @@ final class RecoverCommand implements Remote {
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "VALIDATOR", description = "Those that go on.")
         private List<String> names;
 
-        @Option(names = "--key", required = true, paramLabel = "FILE", description = "The recovery key.")
+        @Option(
+                names = "--key",
+                paramLabel = "FILE",
+                description = "The recovery key. Default: the setting recovery-key.")
         private Path key;
 
         RecoveryCertificate read() throws IOException, MalformedException {
@@ -80,12 +83,15 @@ final class RecoverCommand implements Remote {
                 throw Exit.REJECTED.because(file + " names other validators or governors, or another last block than "
                         + statement.height() + "; nothing was signed");
             }
-            PrivateKey signer = KeyFile.open(key, "recovery", settings.secret(Setting.PASSPHRASE_FILE));
+            Signer signer = key == null
+                    ? settings.recoveryKey(false)
+                    : KeyFile.open(key, NodeSettings.RECOVERY_KEY, settings.secret(Setting.PASSPHRASE_FILE));
             boolean isOfGovernor = statement.config().governance().stream()
                     .flatMap(governance -> governance.governors().stream())
                     .anyMatch(governor -> governor.recoveryKey().equals(signer.publicKey()));
             if (!isOfGovernor) {
-                throw Exit.KEYS.because(key + " is not the recovery key of a present governor");
+                throw Exit.KEYS.because(
+                        (key == null ? signer.publicKey() : key) + " is not the recovery key of a present governor");
             }
             signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));
             RecoveryCertificate certificate = RecoveryCertificate.of(statement, List.copyOf(signatures));

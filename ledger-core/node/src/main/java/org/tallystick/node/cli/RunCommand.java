@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health;
@@ -47,20 +48,12 @@ final class RunCommand implements Local {
         CompletableFuture<Reply> end = new CompletableFuture<>();
         program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
         NodeSettings settings = program.settingsAsOwner();
-        AtomicReference<String> lastLogged = new AtomicReference<>();
-        LedgerBuilder builder = settings.builder(List.of()).onHealthChange(health -> {
-            String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news
-            if (!kind.equals(lastLogged.getAndSet(kind))) {
-                log.info("{}", health.describe());
-            }
-            if (health instanceof Health.Failed && health.needsRestart()) { // which is up to the service manager
-                end.completeExceptionally(Exit.FAILED.because(health.describe()));
-            }
-        });
-        settings.addServices(
-                builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
+        StartProgress progress = new StartProgress(line -> log.info("{}", line));
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        try (Ledger ledger = builder.open();
+        long interval = StartProgress.INTERVAL.toMillis();
+        timer.scheduleAtFixedRate(progress::report, interval, interval, TimeUnit.MILLISECONDS);
+        log.info("Starting the node in {}.", settings.path(Setting.DIRECTORY));
+        try (Ledger ledger = open(settings, progress, healthListener(log, end));
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings);
@@ -72,6 +65,31 @@ final class RunCommand implements Local {
         } finally {
             timer.shutdownNow();
         }
+    }
+
+    private static Ledger open(NodeSettings settings, StartProgress progress, Consumer<Health> onHealthChange) {
+        LedgerBuilder builder =
+                settings.builder(List.of()).onHealthChange(onHealthChange).service(progress);
+        settings.addServices(
+                builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
+        progress.opensStore();
+        Ledger ledger = builder.open();
+        progress.opened(ledger);
+        return ledger;
+    }
+
+    /** Logs each new kind of health, and ends the program after a fault that a restart may mend. */
+    private static Consumer<Health> healthListener(Logger log, CompletableFuture<Reply> end) {
+        AtomicReference<String> lastLogged = new AtomicReference<>();
+        return health -> {
+            String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news
+            if (!kind.equals(lastLogged.getAndSet(kind))) {
+                log.info("{}", health.describe());
+            }
+            if (health instanceof Health.Failed && health.needsRestart()) { // which is up to the service manager
+                end.completeExceptionally(Exit.FAILED.because(health.describe()));
+            }
+        };
     }
 
     private static Reply startedReply(Ledger ledger) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -106,6 +107,7 @@ public final class Tallystick {
     private final Map<String, String> environment;
     private final PrintWriter out;
     private final PrintWriter err;
+    private final List<NodeSettings> opened = new ArrayList<>(); // closed when the command ends
     private final Optional<RunningNode> node; // present if the command came through the control socket
 
     /** Takes over the output and the signals of the process. Only {@link #main} sets it: a host keeps its own. */
@@ -250,6 +252,7 @@ public final class Tallystick {
         } catch (Exception | LinkageError | VirtualMachineError e) {
             return fail(Exit.of(e));
         } finally {
+            opened.forEach(NodeSettings::close);
             out.flush();
             err.flush();
         }
@@ -386,7 +389,9 @@ public final class Tallystick {
                     Stream.of(Setting.values()).map(Setting::key).toList());
         }
         given.put(Setting.DIRECTORY, home.toString());
-        return new NodeSettings("the setting ", given, ofApplication);
+        NodeSettings settings = new NodeSettings("the setting ", given, ofApplication);
+        opened.add(settings);
+        return settings;
     }
 
     private static Properties readProperties(Path file) throws IOException {

@@ -24,6 +24,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
@@ -60,7 +61,7 @@ class AdmitCommandTest {
         NodeSettings settings = new NodeSettings(
                 "", Map.of(Setting.DIRECTORY, directory.resolve("delft").toString(), Setting.LISTEN, "127.0.0.1:0"));
         Validator validator = settings.createKeys().validator("delft");
-        PrivateKey governor = settings.account();
+        Signer governor = settings.account();
         nodeOfDelft = validator.node();
         governorOfDelft = AccountCodec.idOf(governor.publicKey());
         GenesisFile.save(

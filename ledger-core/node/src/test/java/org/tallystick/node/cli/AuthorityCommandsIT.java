@@ -36,6 +36,7 @@ import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -68,7 +69,7 @@ class AuthorityCommandsIT {
     static void open() {
         NodeSettings settings = settings("chair", Map.of());
         Identity identity = settings.createKeys();
-        PrivateKey account = settings.account();
+        Signer account = settings.account();
         Governor governor = new Governor("chair", AccountCodec.idOf(account.publicKey()), RECOVERY_KEY.publicKey());
         GenesisFile.save(
                 settings.path(Setting.GENESIS),

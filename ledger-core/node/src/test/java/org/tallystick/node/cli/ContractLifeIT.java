@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -101,7 +101,7 @@ class ContractLifeIT extends Terminal {
     }
 
     private void editAndReleaseUnderLoad() throws Exception {
-        PrivateKey key = new NodeSettings(
+        Signer key = new NodeSettings(
                         "", Map.of(Setting.DIRECTORY, directory.resolve("a").toString()))
                 .account();
         AccountId account = AccountCodec.idOf(key.publicKey());

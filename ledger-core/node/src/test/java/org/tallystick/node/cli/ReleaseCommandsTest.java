@@ -17,6 +17,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -121,7 +122,7 @@ class ReleaseCommandsTest extends Terminal {
         return KeyFile.openOrCreate(file, NodeSettings.ACCOUNT_KEY, settings.secret(Setting.PASSPHRASE_FILE));
     }
 
-    private static Governor governor(String name, PrivateKey key) {
+    private static Governor governor(String name, Signer key) {
         return new Governor(name, AccountCodec.idOf(key.publicKey()), key.publicKey());
     }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
@@ -42,13 +42,13 @@ final class SteadyLoad implements AutoCloseable {
     private final List<Future<?>> clients = new ArrayList<>();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Hash chainId;
-    private final PrivateKey key;
+    private final Signer key;
     private final List<Answer> answers = new ArrayList<>(); // guarded by this
 
     /** A call that became final, with the time at which its client learnt that. */
     record Answer(ContractId contract, long height, boolean succeeded, long nanos) {}
 
-    SteadyLoad(Hash chainId, PrivateKey key) {
+    SteadyLoad(Hash chainId, Signer key) {
         this.chainId = chainId;
         this.key = key;
     }

@@ -161,10 +161,11 @@ public final class DeviceWorker {
 
     private void check() {
         try {
-            planCheck(problem.get() == null ? keepAliveOrReconnect() : connect());
+            Duration pause = problem.get() == null ? keepAliveOrReconnect() : connect();
             if (problem.getAndSet(null) != null) {
                 LOG.info("{} signs again", device.name());
             }
+            planCheck(pause);
         } catch (RuntimeException | OutOfMemoryError e) { // else there would be no next check
             LOG.debug("a check failed", goneAway(e));
         }
@@ -193,7 +194,9 @@ public final class DeviceWorker {
                 + (reason instanceof DeviceException ? reason.getMessage() : reason.toString());
     }
 
-    private synchronized void planCheck(Duration delay) {
+    /** Only a check ends a problem, so the next one is never far off while there is one. */
+    private synchronized void planCheck(Duration ifAllIsWell) {
+        Duration delay = problem.get() == null ? ifAllIsWell : RECONNECT_PAUSE;
         if (nextCheck != null) {
             nextCheck.cancel(false);
         }

@@ -82,7 +82,8 @@ final class NativeCryptoki implements Cryptoki {
         if (Native.LONG_SIZE != WORD || Native.POINTER_SIZE != WORD) {
             throw new DeviceException("PKCS #11 is supported on 64-bit Linux and macOS only");
         }
-        NativeLibrary library = NativeLibrary.getInstance(module.toString(), Map.of(Library.OPTION_OPEN_FLAGS, RTLD_NOW));
+        NativeLibrary library =
+                NativeLibrary.getInstance(module.toString(), Map.of(Library.OPTION_OPEN_FLAGS, RTLD_NOW));
         try {
             long[] list = new long[1];
             String name = "C_GetFunctionList";

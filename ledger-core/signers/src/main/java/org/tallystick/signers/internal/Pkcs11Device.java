@@ -88,9 +88,7 @@ public final class Pkcs11Device implements Device {
             module.initialize();
             Token token = findToken(library);
             session = new Session(library.openSession(token.slot()), module.generation());
-            synchronized (module) { // so that two signers do not try one wrong PIN at once
-                pin.login(token, secret -> library.login(session.handle(), secret));
-            }
+            module.oneAtATime(() -> pin.login(token, secret -> library.login(session.handle(), secret)));
             privateKey = findKey(library, Cryptoki.CKO_PRIVATE_KEY, "private");
             long publicKey = findKey(library, Cryptoki.CKO_PUBLIC_KEY, "public");
             return decodePoint(library.point(session.handle(), publicKey));

@@ -72,6 +72,11 @@ final class SharedModule {
         }
     }
 
+    /** Runs a login while no other runs, so that two signers do not try one wrong PIN at once. */
+    synchronized void oneAtATime(Runnable login) {
+        login.run();
+    }
+
     /** Changes when all sessions have ended. A handle of an earlier generation may be that of another signer's session. */
     long generation() {
         return generation;

@@ -17,8 +17,8 @@ record UriAttributes(Map<String, Bytes> values) {
         for (String pair : text.isEmpty() ? new String[0] : text.split(separator, -1)) {
             String[] parts = pair.split("=", 2);
             if (parts.length < 2 || !known.contains(parts[0])) {
-                throw new IllegalArgumentException("attribute " + (values.size() + 1) + " is not NAME=VALUE with one of "
-                        + known + ", with " + separator + " between them");
+                throw new IllegalArgumentException("attribute " + (values.size() + 1)
+                        + " is not NAME=VALUE with one of " + known + ", with " + separator + " between them");
             } else if (values.put(parts[0], decode(parts[0], parts[1])) != null) {
                 throw new IllegalArgumentException("the address has " + parts[0] + " twice");
             }

@@ -82,6 +82,7 @@ export const EN = {
   'health.NoQuorum': 'Too few validators are online. Start those that are offline.',
   'health.NoPeers': 'The node reaches no other. Check the network and the other nodes.',
   'health.StorageUnavailable': 'The disk is full or failing. Free some space.',
+  'health.KeyUnavailable': 'The key of this validator is out of reach. Check its device.',
   'health.OutOfMemory': 'The node ran out of memory and starts again.',
   'health.ConsensusDelayed': 'The validators do not agree in time. Check their clocks and load.',
   'health.VersionNeeded': 'The node does not run a new version. Review its code, and accept it.',

@@ -83,6 +83,7 @@ export const NL = {
   'health.NoQuorum': 'Er zijn te weinig validators online. Start de validators die offline zijn.',
   'health.NoPeers': 'De node bereikt geen andere. Controleer het netwerk en de andere nodes.',
   'health.StorageUnavailable': 'De schijf is vol of kapot. Maak ruimte vrij.',
+  'health.KeyUnavailable': 'De sleutel van deze validator is niet bereikbaar. Controleer het apparaat.',
   'health.OutOfMemory': 'De node had te weinig geheugen en start opnieuw.',
   'health.ConsensusDelayed': 'De validators worden het niet op tijd eens. Controleer hun klok en belasting.',
   'health.VersionNeeded': 'De node voert een nieuwe versie niet uit. Beoordeel de code en aanvaard die.',

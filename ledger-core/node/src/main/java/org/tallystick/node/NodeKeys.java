@@ -1,0 +1,158 @@
+package org.tallystick.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.LedgerException;
+import org.tallystick.signers.DeviceException;
+import org.tallystick.signers.DeviceSigner;
+
+/**
+ * Opens the keys that settings name, in files or in devices, and keeps one connection for each device's key. Methods throw {@link
+ * IllegalArgumentException} for a value that names no key. Safe for use by several threads.
+ */
+final class NodeKeys {
+    private static final String NODE_KEY = "node";
+    private static final int PASSPHRASE_BYTES = 24;
+
+    private final NodeSettings settings;
+    private final Map<String, DeviceSigner> devicesBySetting = new ConcurrentSkipListMap<>(); // written under this
+    private boolean closed; // guarded by this
+
+    NodeKeys(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * A key that exists.
+     *
+     * @param setting the name of the setting, and {@code place} its value
+     * @param name of the key in a file
+     */
+    Signer open(String setting, String place, String name) {
+        return DeviceSigner.isAddress(place)
+                ? device(setting, place)
+                : KeyFile.open(fileOf(place), name, settings.secret(Setting.PASSPHRASE_FILE));
+    }
+
+    /** The same, but a key file is made if it is missing. */
+    Signer openOrCreate(String setting, String place, String name) {
+        createDirectory();
+        return DeviceSigner.isAddress(place)
+                ? device(setting, place)
+                : KeyFile.openOrCreate(fileOf(place), name, passphraseForNewFile());
+    }
+
+    private Path fileOf(String place) {
+        if (place.isEmpty()) {
+            throw new IllegalArgumentException("it must name a key file, or a key in a device");
+        }
+        return settings.file(place);
+    }
+
+    /** The voting key in a device, if the settings name one. */
+    Optional<Signer> votingDevice() {
+        return settings.read(
+                Setting.VALIDATOR_KEY,
+                address -> Optional.of(address)
+                        .filter(given -> !given.isEmpty())
+                        .map(given -> device(Setting.VALIDATOR_KEY.key(), given)));
+    }
+
+    /** Makes the node's key file if it is missing; with a voting key only if that is not in a device. */
+    Identity createIdentity() {
+        createDirectory();
+        Path file = settings.path(Setting.KEYS);
+        if (votingDevice().isPresent()) {
+            KeyFile.openOrCreate(file, NODE_KEY, passphraseForNewFile());
+        }
+        return Identity.openOrCreate(file, passphraseForNewFile());
+    }
+
+    private synchronized Signer device(String setting, String address) {
+        if (closed) {
+            throw new LedgerException("the settings are closed, and with them the key of " + setting);
+        } else if (devicesBySetting.containsKey(setting)) {
+            return devicesBySetting.get(setting);
+        }
+        DeviceSigner signer = connect(setting, address);
+        devicesBySetting.forEach((other, known) -> {
+            if (known.publicKey().equals(signer.publicKey())) {
+                signer.close();
+                throw new IllegalArgumentException("it names the same key as " + other + "; give each its own");
+            }
+        });
+        devicesBySetting.put(setting, signer);
+        return signer;
+    }
+
+    private DeviceSigner connect(String setting, String address) {
+        try {
+            return DeviceSigner.open(address, settings.path(Setting.DIRECTORY));
+        } catch (DeviceException e) {
+            throw new DeviceException(settings.prefix() + setting + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void createDirectory() {
+        try {
+            if (!Files.isDirectory(settings.path(Setting.DIRECTORY))) {
+                OwnerOnlyFile.directory(settings.path(Setting.DIRECTORY));
+            }
+        } catch (IOException e) {
+            throw settings.wrong(Setting.DIRECTORY, e.getMessage() + " cannot be written");
+        }
+    }
+
+    /** Makes a random passphrase for a node without keys. For one that has keys, a new one would only hide the loss. */
+    private char[] passphraseForNewFile() {
+        Path file = settings.path(Setting.PASSPHRASE_FILE);
+        if (!Files.exists(file) && !Files.exists(settings.path(Setting.KEYS))) {
+            byte[] random = new byte[PASSPHRASE_BYTES];
+            JdkProvider.random().nextBytes(random);
+            try {
+                OwnerOnlyFile.create(file, Base64.getUrlEncoder().encode(random), JdkProvider.random());
+            } catch (IOException e) {
+                throw settings.wrong(Setting.DIRECTORY, e.getMessage() + " cannot be written");
+            }
+        }
+        return settings.secret(Setting.PASSPHRASE_FILE);
+    }
+
+    /** A service that puts the problems of the devices into a node's health. The devices outlive it, as the node does. */
+    LedgerService warnings() {
+        return new LedgerService() {
+            @Override
+            public void start(Ledger ledger) {}
+
+            @Override
+            public List<String> warnings() {
+                return devicesBySetting.entrySet().stream()
+                        .flatMap(device -> device.getValue().problem().stream()
+                                .map(problem -> "The device of " + device.getKey() + " fails: " + problem + "."))
+                        .toList();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    synchronized void close() {
+        closed = true;
+        devicesBySetting.values().forEach(DeviceSigner::close);
+        devicesBySetting.clear();
+    }
+}

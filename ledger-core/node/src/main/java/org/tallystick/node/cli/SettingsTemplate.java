@@ -1,0 +1,43 @@
+package org.tallystick.node.cli;
+
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.tallystick.node.NodeApplication;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+
+/**
+ * The file of settings that {@code init} writes: every setting with its meaning. Most are commented out. The application and the
+ * places of keys stay as {@code init} found them in the environment, since the card fits only those.
+ */
+final class SettingsTemplate {
+    private SettingsTemplate() {}
+
+    static String of(NodeSettings settings, String listen) {
+        Set<Setting> kept =
+                EnumSet.of(Setting.APPLICATION, Setting.VALIDATOR_KEY, Setting.RECOVERY_KEY, Setting.ACCOUNT);
+        StringJoiner text = new StringJoiner("\n");
+        for (Setting setting : Setting.values()) {
+            if (setting == Setting.LISTEN) {
+                text.add(entry(setting.meaning(), setting.key(), "", listen));
+            } else if (setting != Setting.DIRECTORY) { // the file is in it
+                String value = kept.contains(setting) ? settings.text(setting) : setting.preset();
+                text.add(entry(setting.meaning(), setting.key(), setting.preset(), value));
+            }
+        }
+        for (NodeApplication.Option option : settings.applicationOptions()) {
+            boolean isOfSigner = settings.application().orElseThrow().signers().stream()
+                    .anyMatch(signer -> option.key().equals(signer + "-key"));
+            String value =
+                    isOfSigner ? settings.applicationValues().orElseThrow().text(option.key()) : option.preset();
+            text.add(entry(option.meaning(), Setting.APPLICATION.key() + "." + option.key(), option.preset(), value));
+        }
+        return text.toString();
+    }
+
+    private static String entry(String meaning, String key, String preset, String value) {
+        return "# " + meaning + ".\n" + (value.equals(preset) ? "#" : "") + key + "=" + value.replace("\\", "\\\\")
+                + "\n";
+    }
+}

@@ -1,0 +1,5 @@
+package org.tallystick.signers;
+
+import org.tallystick.testkit.architecture.ArchitectureContract;
+
+class SignersArchitectureTest extends ArchitectureContract {}

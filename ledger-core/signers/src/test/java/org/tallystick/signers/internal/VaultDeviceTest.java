@@ -1,0 +1,113 @@
+package org.tallystick.signers.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.model.Bytes;
+
+/** With {@link VaultClient}, against a server that answers as told. */
+class VaultDeviceTest {
+    private static final String KEY = "/v1/org/transit/keys/k";
+    private static final String LOOKUP = "/v1/auth/token/lookup-self";
+    private static final String RENEWAL = "/v1/auth/token/renew-self";
+
+    @TempDir
+    private Path directory;
+
+    private final Map<String, String> answers = new ConcurrentHashMap<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private volatile int status = 200;
+    private HttpServer server;
+    private Device device;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", this::answer);
+        server.start();
+        Files.writeString(directory.resolve("token"), "s3cret\n");
+        String address = "vault:http://127.0.0.1:" + server.getAddress().getPort()
+                + "/org/transit/keys/k?token-file=token&version=2";
+        device = new VaultDevice(VaultAddress.parse(address, directory), Duration.ofSeconds(30));
+        String version = "{'public_key':'" + "A".repeat(43) + "='}";
+        answers.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'2':" + version + ",'3':{}}}}");
+    }
+
+    @AfterEach
+    void stop() {
+        device.close();
+        server.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        requests.add(path + " " + exchange.getRequestHeaders().getFirst("X-Vault-Token") + " " + body);
+        byte[] answer = answers.getOrDefault(path, "{}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().add("Location", "/elsewhere");
+        exchange.sendResponseHeaders(status, answer.length);
+        exchange.getResponseBody().write(answer);
+        exchange.close();
+    }
+
+    @Test
+    void theVersionAndThePresentTokenAreSent() throws IOException {
+        assertThat(device.connect().encoded()).isEqualTo(Bytes.wrap(new byte[32]));
+        Files.writeString(directory.resolve("token"), "newer");
+        answers.put("/v1/org/transit/sign/k", "{'data':{'signature':'vault:v2:AQI='}}");
+        assertThat(device.sign(new byte[] {1})).isEqualTo(Bytes.fromHex("0102"));
+        assertThat(requests).last().isEqualTo("/v1/org/transit/sign/k newer {\"input\":\"AQ==\",\"key_version\":2}");
+    }
+
+    @Test
+    void aTokenIsRenewedAfterAThirdOfItsTime() {
+        answers.put(LOOKUP, "{'data':{'ttl':48,'creation_ttl':60,'renewable':true}}");
+        answers.put(RENEWAL, "{'auth':{'lease_duration':60}}");
+        assertThat(device.keepAlive()).isEqualTo(Duration.ofSeconds(12));
+        answers.put(LOOKUP, "{'data':{'ttl':36,'creation_ttl':60,'renewable':true}}");
+        assertThat(device.keepAlive()).isEqualTo(Duration.ofSeconds(15));
+        assertThat(requests).filteredOn(request -> request.startsWith(RENEWAL)).hasSize(1);
+    }
+
+    @Test
+    void noMessageHasTheToken() throws IOException {
+        answers.put(KEY, "s3cret");
+        assertThatThrownBy(device::connect).hasMessageContaining("not one of Vault's");
+        status = 403;
+        answers.put(KEY, "{'errors':['s3cret is\\n invalid']}");
+        assertThatThrownBy(device::connect).hasMessageContaining("has expired").hasMessageEndingWith("(… is invalid)");
+        Files.writeString(directory.resolve("token"), "s3cret\0x");
+        assertThatThrownBy(device::connect).hasMessageEndingWith("is no token");
+    }
+
+    @Test
+    void aRedirectIsNotFollowed() {
+        status = 307;
+        assertThatThrownBy(device::connect).hasMessageContaining("status 307");
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void aKeyOfAnotherTypeOrWithoutTheVersionIsRefused() {
+        answers.put(KEY, "{'data':{'type':'aes256-gcm96'}}");
+        assertThatThrownBy(device::connect).hasMessageContaining("its type is aes256-gcm96");
+        answers.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'3':{}}}}");
+        assertThatThrownBy(device::connect).hasMessageContaining("no version 2");
+    }
+}
