@@ -2,7 +2,15 @@ import './browser.mjs';
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { parseAddress, pathTo } from '#kit/address.js';
-import { formatDay, formatDecimal, formatIsoDay, formatMoney, formatsIn, parseCents } from '#kit/formats.js';
+import {
+  formatDay,
+  formatDecimal,
+  formatIsoDay,
+  formatMoney,
+  formatsIn,
+  parseCents,
+  startOfDay,
+} from '#kit/formats.js';
 import { settings } from '#kit/state.js';
 
 test('money is read exactly, with a point or a comma', () => {
@@ -22,6 +30,11 @@ test('money is written without loss, in either language', () => {
   assert.equal(formatMoney(-125005), '-€1,250.05');
   assert.equal(formatDecimal('9007199254740993'), '90071992547409.93');
   assert.equal(formatsIn('nl').formatDecimal(125000), '1250,00');
+});
+
+test("a day begins at the organisation's midnight, also when the clocks change", () => {
+  assert.equal(startOfDay('2027-03-28'), '2027-03-27T23:00:00.000Z');
+  assert.equal(startOfDay('2027-03-28', 1), '2027-03-28T22:00:00.000Z');
 });
 
 test("a time has the organisation's day, and a date stays its day in every zone", () => {

@@ -1,8 +1,9 @@
 import './browser.mjs';
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { differences, pathLabel } from '#kit/changes.js';
+import { differences, parsePath, pathLabel } from '#kit/changes.js';
 import { fileToBase64, toCsv } from '#kit/files.js';
+import { defineTexts } from '#kit/language.js';
 import { pageOf, sortRows } from '#kit/rows.js';
 import { cellsOf, moneyColumn, timeColumn } from '#kit/tables.js';
 
@@ -26,7 +27,7 @@ test('a page lies within the rows', () => {
 
 test('an export has plain amounts and times, and no column of buttons', () => {
   const columns = [moneyColumn('Paid', () => -1250), timeColumn('At', () => '2027-03-05T13:30:00Z'), { title: 'Open' }];
-  assert.equal(toCsv(cellsOf(columns, [{}])), '\uFEFF"Paid","At"\r\n"-12.50","2027-03-05 14:30"\r\n');
+  assert.equal(toCsv(cellsOf(columns, [{}])), '\uFEFF"Paid","At"\r\n"-12.50","2027-03-05 14:30:00"\r\n');
 });
 
 test('no cell can run as a formula', () => {
@@ -54,5 +55,9 @@ test('each changed, new and removed field is a difference', () => {
 });
 
 test('a path reads as words, and a field without words keeps its name', () => {
-  assert.equal(pathLabel(['children', 1, 'constructor'], { children: { label: 'Child' } }), 'Child 2 › constructor');
+  const words = { 'field.children': 'Child', 'field.name': 'Name', 'field.Shop.name': 'Shop' };
+  defineTexts({ en: words, nl: words });
+  assert.equal(pathLabel(parsePath('children[0].constructor')), 'Child 1 › constructor');
+  assert.equal(pathLabel(parsePath('children[].name'), 'Family'), 'Child › Name');
+  assert.equal(pathLabel(['name'], 'Shop'), 'Shop');
 });

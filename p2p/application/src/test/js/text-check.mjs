@@ -9,6 +9,9 @@ const IMPORT_OF_T = /import \{[^}]*\bt\b[^}]*} from '([^']+)'/;
 /** A call of `t` with a literal key, and a comma if values follow. */
 const CALL = /\bt\(\s*'([^']+)'\s*(,?)/g;
 
+/** The server names these keys, so no module does. */
+const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
+
 const REFUSAL = /\b(?:refuse|ensure)\([^;]*?'([A-Z]\w+)',?\s*\)/g;
 
 /**
@@ -32,7 +35,7 @@ async function loadTexts(file) {
 
 /** @param {string} text */
 function placeholdersOf(text) {
-  return [...new Set(text.match(/\{\w+}/g))].sort().join(' ');
+  return [...new Set(text.match(/\{[\w:]+}/g))].sort().join(' ');
 }
 
 /**
@@ -49,7 +52,7 @@ function problemsOfFolder(english, dutch, sources) {
       problems.push(`${key} is missing in ${english[key] ? 'nl' : 'en'}`);
     } else if (placeholdersOf(english[key]) !== placeholdersOf(dutch[key])) {
       problems.push(`${key} has other placeholders in nl than in en`);
-    } else if (!isNamed && !key.startsWith('reason.')) {
+    } else if (!isNamed && !SHARED_KEY.test(key)) {
       problems.push(`${key} is not used`);
     }
   }
@@ -65,7 +68,7 @@ function problemsOfFolder(english, dutch, sources) {
 
 /**
  * What is wrong with the texts of all folders whose texts.js calls `defineTexts`: a key or placeholder that only one
- * language has, a key without a text, a text without a use, a refusal without words, and a reason with two wordings.
+ * language has, a key without a text, a text without a use, a refusal without words, and a shared key with two wordings.
  * @param {string} pages the folder of an application's pages
  * @param {string} [kit] the folder of the kit, whose reasons count too
  * @returns {Promise<string[]>} empty if all is well
@@ -75,7 +78,7 @@ export async function textProblems(pages, kit) {
   const definitions = modules.filter(({ file, source }) => file.endsWith('texts.js') && /defineTexts\(/.test(source));
   const problems = [];
   /** @type {Map<string, string>} */
-  const reasons = new Map();
+  const shared = new Map();
   for (const definition of definitions) {
     const folder = dirname(definition.file);
     const [english, dutch] = await Promise.all(['en.js', 'nl.js'].map((name) => loadTexts(join(folder, name))));
@@ -83,18 +86,18 @@ export async function textProblems(pages, kit) {
       ({ file, source }) => join(dirname(file), IMPORT_OF_T.exec(source)?.[1] ?? '') === definition.file,
     );
     const found = problemsOfFolder(english, dutch, users.map(({ source }) => source).join('\n'));
-    for (const [key, text] of Object.entries(english).filter(([name]) => name.startsWith('reason.'))) {
-      if ((reasons.get(key) ?? text) !== text) {
+    for (const [key, text] of Object.entries(english).filter(([name]) => SHARED_KEY.test(name))) {
+      if ((shared.get(key) ?? text) !== text) {
         found.push(`${key} has other words in another folder`);
       }
-      reasons.set(key, text);
+      shared.set(key, text);
     }
     problems.push(...found.map((problem) => `${relative(pages, folder) || '.'}: ${problem}`));
   }
   const ofKit = kit ? await loadTexts(join(kit, 'en.js')) : {};
   for (const { file, source } of modules) {
     for (const [, reason] of source.matchAll(REFUSAL)) {
-      if (!reasons.has(`reason.${reason}`) && !ofKit[`reason.${reason}`]) {
+      if (!shared.has(`reason.${reason}`) && !ofKit[`reason.${reason}`]) {
         problems.push(`${relative(pages, file)}: reason.${reason} has no text`);
       }
     }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { defineTexts, reasonText } from '#kit/language.js';
+import { defineTexts, wordsFor } from '#kit/language.js';
 import { textProblems } from './text-check.mjs';
 
 const KIT = fileURLToPath(new URL('../../main/resources/org/tallystick/application/pages/kit', import.meta.url));
@@ -19,6 +19,11 @@ test("the kit's texts are complete", async () => {
   assert.deepEqual(await textProblems(KIT), []);
 });
 
+test('so are those of the application that the browser test drives', async () => {
+  const library = '../../../../../examples/acceptance/src/test/resources/org/tallystick/acceptance/library';
+  assert.deepEqual(await textProblems(fileURLToPath(new URL(library, import.meta.url)), KIT), []);
+});
+
 test('a text has its values, its singular, and each language', () => {
   assert.equal(t('loans', { count: 0 }), '0 loans');
   assert.equal(t('loans', { count: 1 }), 'One loan');
@@ -26,9 +31,15 @@ test('a text has its values, its singular, and each language', () => {
   assert.equal(t.in('nl')('loans', { count: 2 }), '2 leningen');
 });
 
+test('a placeholder names its format, which follows the language of the text', () => {
+  const text = '{cents:money}, {until:day}';
+  const own = defineTexts({ en: { text }, nl: { text } });
+  assert.equal(own.in('nl')('text', { cents: 125000, until: '2027-03-05' }), '€\u00a01.250,00, 5 maart 2027');
+});
+
 test('the reasons of any folder explain a refusal', () => {
-  assert.equal(reasonText('WrongPin', { triesLeft: 2 }), '2 tries are left.');
-  assert.equal(reasonText('constructor'), undefined);
+  assert.equal(wordsFor('reason', 'WrongPin', { triesLeft: 2 }), '2 tries are left.');
+  assert.equal(wordsFor('reason', 'constructor'), undefined);
 });
 
 test('the check finds each kind of fault', async (context) => {

@@ -1,6 +1,7 @@
 // Before and after: every field in which two versions of a record differ.
 import { el, table } from '../../parts.js';
 import { safeText } from '../../tallystick.js';
+import { wordsFor } from './language.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../parts.js' */
@@ -12,10 +13,8 @@ import { t } from './texts.js';
  * @property {any} after
  */
 
-/**
- * How fields are shown, by their names. A field that is not named here is still shown, as it is.
- * @typedef {Record<string, {label: string, show?: (value: any) => Child}>} FieldWords
- */
+/** @type {Map<string, (value: any) => Child>} */
+const fieldFormats = new Map();
 
 const ABSENT = '–';
 
@@ -42,20 +41,31 @@ export function differences(before, after, path = []) {
 }
 
 /**
- * @param {FieldWords} words
- * @param {string} name
+ * Says how the values of fields are shown, such as `{ 'Family.income': formatMoney }`. Others are shown as they are.
+ * @param {Record<string, (value: any) => Child>} formats by the name of a field, with or without its kind of dossier
  */
-function wordsFor(words, name) {
-  return Object.hasOwn(words, name) ? words[name] : { label: name };
+export function defineFieldFormats(formats) {
+  Object.entries(formats).forEach(([field, format]) => fieldFormats.set(field, format));
 }
 
 /**
+ * @param {string} text a path as the server writes it, such as `children[1].name`
+ * @returns {Difference['path']}
+ */
+export function parsePath(text) {
+  return Array.from(text.matchAll(/\[(\d+)]|[^.[\]]+/g), ([name, place]) => (place ? Number(place) : name));
+}
+
+/**
+ * A path in the words of the texts `field.KIND.NAME`, or else `field.NAME`. A field without words keeps its name.
  * @param {Difference['path']} path
- * @param {FieldWords} words
+ * @param {string} [kind] of dossier
  * @returns {string} such as "Child 2 › Name"
  */
-export function pathLabel(path, words) {
-  const steps = path.map((step) => (typeof step === 'number' ? ` ${step + 1}` : ` › ${wordsFor(words, step).label}`));
+export function pathLabel(path, kind) {
+  /** @param {string} name */
+  const label = (name) => wordsFor('field', `${kind}.${name}`) ?? wordsFor('field', name) ?? name;
+  const steps = path.map((step) => (typeof step === 'number' ? ` ${step + 1}` : ` › ${label(step)}`));
   return steps.join('').replace(/^ (› )?/, '');
 }
 
@@ -74,22 +84,30 @@ function plainValue(value) {
  * A table of what differs between two versions.
  * @param {unknown} before undefined or null for a record that is new
  * @param {unknown} after
- * @param {FieldWords} [words]
+ * @param {string} [kind] of dossier, for the words and formats of its fields
  * @returns {HTMLElement}
  */
-export function beforeAndAfter(before, after, words = {}) {
-  const rows = differences(before, after).map((difference) => {
-    const field = difference.path.findLast((step) => typeof step === 'string');
-    const { show = plainValue } = wordsFor(words, String(field));
-    return [
-      pathLabel(difference.path, words),
-      ...(before == null ? [] : [difference.before === undefined ? ABSENT : el('del', show(difference.before))]),
-      difference.after === undefined ? ABSENT : el('ins', show(difference.after)),
-    ];
-  });
-  if (rows.length === 0) {
+export function beforeAndAfter(before, after, kind) {
+  return differenceTable(differences(before, after), kind);
+}
+
+/**
+ * @param {Difference[]} found
+ * @param {string} [kind]
+ * @returns {HTMLElement}
+ */
+export function differenceTable(found, kind) {
+  if (found.length === 0) {
     return el('p.soft', t('changes.none'));
   }
-  const versions = before == null ? [t('changes.new')] : [t('changes.before'), t('changes.after')];
+  const isNew = found.every(({ before }) => before == null);
+  const rows = found.map(({ path, before, after }) => {
+    const field = String(path.findLast((step) => typeof step === 'string'));
+    const show = fieldFormats.get(`${kind}.${field}`) ?? fieldFormats.get(field) ?? plainValue;
+    /** @type {(mark: 'del' | 'ins', value: any) => Child} */
+    const cell = (mark, value) => (value == null ? ABSENT : el(mark, [show(value)]));
+    return [pathLabel(path, kind), ...(isNew ? [] : [cell('del', before)]), cell('ins', after)];
+  });
+  const versions = isNew ? [t('changes.new')] : [t('changes.before'), t('changes.after')];
   return el('div.changes', table(t('changes.title'), [t('changes.field'), ...versions], rows));
 }

@@ -20,6 +20,7 @@ export default {
     'This browser may forget you, and a private window always does. Keep your code, so that you can get back in.',
   'form.moneyExample': 'For example 12.50',
   'frame.cannotOpen': 'This page does not open',
+  'frame.forStaff': 'For staff',
   'frame.skip': 'Skip to the content',
   'order.waits': 'This waits for a colleague.',
   'order.nothingChangedYet': 'Nothing changes until another person has approved it.',
@@ -53,6 +54,8 @@ export default {
   'reason.TOO_LARGE': 'This file is too large. It can be 3 MB at most.',
   'reason.OutcomeUnknown':
     'We got no answer, so this may have worked. Press the button again right away: it will not happen twice.',
+  'reason.OrderAltered':
+    'These calls are not the ones that were prepared. Do not approve them, and tell your administrator.',
   'reason.NotFound': 'We cannot find this.',
   'reason.NotAllowed': 'You may not do this, or you are no longer signed in.',
   'reason.WrongSignature': 'The signature of this browser is not right. Reload the page.',

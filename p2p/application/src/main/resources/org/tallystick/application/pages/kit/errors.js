@@ -2,7 +2,7 @@
 import { el, note, sentence } from '../../parts.js';
 import { LedgerError } from '../../tallystick.js';
 import { language } from '../../words.js';
-import { reasonText } from './language.js';
+import { wordsFor } from './language.js';
 import { t } from './texts.js';
 
 /** @typedef {Partial<LedgerError> & {values?: Record<string, any>}} Problem anything that was thrown; only a bug has no `reason` */
@@ -50,6 +50,6 @@ export function explain(error) {
   if (!reason) {
     console.error(error);
   }
-  const words = reasonText(reason, values) ?? values?.text?.[language] ?? (revert && sentence(revert));
+  const words = wordsFor('reason', reason, values) ?? values?.text?.[language] ?? (revert && sentence(revert));
   return note('bad', words || [t('common.failed'), el('small', { lang: 'en' }, message)]);
 }

@@ -1,7 +1,8 @@
 // Dates, numbers and money for people.
+import { LedgerError } from '../../tallystick.js';
 import { language } from '../../words.js';
-import { ensure } from './errors.js';
 import { settings } from './state.js';
+import { DAY } from './time.js';
 
 /** @import { Language } from './language.js' */
 
@@ -79,6 +80,23 @@ export const {
 /** Such as "2027-03-05", which a date field needs. */
 export const formatIsoDay = dateFormatter(ISO_LOCALE, {});
 
+/** Such as "2027-03-05 14:30:00", which a spreadsheet reads. */
+export const formatIsoMoment = dateFormatter(ISO_LOCALE, { dateStyle: 'short', timeStyle: 'medium' });
+
+/**
+ * When a day begins for the organisation.
+ * @param {string} day such as "2027-03-05"
+ * @param {number} [daysLater] 1 gives the end of the day
+ * @returns {string} in ISO 8601
+ */
+export function startOfDay(day, daysLater = 0) {
+  const midnight = Date.parse(day) + daysLater * DAY;
+  /** @param {number} time */
+  const offsetAt = (time) => Date.parse(`${formatIsoMoment(time).replace(' ', 'T')}Z`) - time;
+  const estimate = midnight - offsetAt(midnight); // an hour off if the clocks change in between
+  return new Date(midnight - offsetAt(estimate)).toISOString();
+}
+
 /**
  * @param {string} typed money, with a point or a comma before the cents
  * @returns {number} cents, exactly
@@ -86,7 +104,9 @@ export const formatIsoDay = dateFormatter(ISO_LOCALE, {});
  */
 export function parseCents(typed) {
   const match = new RegExp(`^${MONEY_PATTERN}$`).exec(typed.trim());
-  ensure(match, 'BadAmount');
+  if (!match) {
+    throw new LedgerError('BadAmount');
+  }
   const [, whole, fraction = ''] = match;
   return Number(whole + fraction.padEnd(2, '0'));
 }

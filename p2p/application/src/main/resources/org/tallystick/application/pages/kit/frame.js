@@ -1,5 +1,6 @@
 // What stands around every screen: the header with its navigation, the title, and the footer.
 import { el, fill, note } from '../../parts.js';
+import { signInBar } from './sign-in.js';
 import { t } from './texts.js';
 import { find } from './widgets.js';
 
@@ -30,7 +31,13 @@ export function showPage(application, page, message) {
   const main = find(document, 'main');
   document.body.className = `role-${page.roleId}${page.role.narrow ? ' narrow' : ''}`;
   document.title = `${page.screen.title} – ${application.name()}`;
-  fill(find(document, 'header'), skipLink(main), topBar(application, page.role), page.isOpen && navigation(page));
+  fill(
+    find(document, 'header'),
+    skipLink(main),
+    signInBar(),
+    topBar(application, page.role),
+    page.isOpen && navigation(page),
+  );
   fill(find(document, 'footer'), application.footer?.());
 
   const title = el('h1', { tabindex: -1 }, page.screen.title);
@@ -59,7 +66,7 @@ function skipLink(main) {
 function topBar(application, role) {
   const logo = el('img', { src: application.logo ?? '../icon.svg', alt: '' });
   const brand = el('span.brand', logo, el('span', application.name(), el('small', role.name?.())));
-  return el('div.top', brand, role.bar?.(), languageButton());
+  return el('div.top', brand, languageButton());
 }
 
 function languageButton() {

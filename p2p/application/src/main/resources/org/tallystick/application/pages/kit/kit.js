@@ -5,7 +5,7 @@ export { language } from '../../words.js';
 export { pathInRole, pathTo } from './address.js';
 export { keepsStorage } from './browser.js';
 export { scanWithCamera } from './camera.js';
-export { beforeAndAfter, differences } from './changes.js';
+export { beforeAndAfter, defineFieldFormats, differences } from './changes.js';
 export * from './codes.js';
 export * from './errors.js';
 export * from './files.js';
@@ -24,7 +24,6 @@ export { dataTable, moneyColumn, timeColumn } from './tables.js';
 export * from './time.js';
 export * from './widgets.js';
 
-/** @typedef {import('./changes.js').FieldWords} FieldWords */
 /**
  * @template Row
  * @typedef {import('./tables.js').Column<Row>} Column

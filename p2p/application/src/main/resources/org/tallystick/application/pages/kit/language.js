@@ -1,5 +1,6 @@
 // Texts by key. Each folder of screens has its own en.js and nl.js, and a texts.js that calls `defineTexts`.
 import { language } from '../../words.js';
+import { formatsIn } from './formats.js';
 
 /** @typedef {'en' | 'nl'} Language */
 /** @typedef {Record<string, string | number>} TextValues one for each `{placeholder}` of a text */
@@ -9,58 +10,71 @@ import { language } from '../../words.js';
  * @typedef {(key: TextKey, values?: TextValues) => string} Translator
  */
 
-const REASON_PREFIX = 'reason.';
+/** The keys of words for names that the server sends. They count on every screen, whichever folder has them. */
+const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
 
-/** @type {Map<string, string>} the words for refusals, from all folders that have been loaded */
-const reasons = new Map();
+const PLACEHOLDER = /\{(\w+)(?::(money|number|day|moment))?}/g;
+
+/** @type {Record<string, string>} from all folders that have been loaded */
+const sharedTexts = {};
 
 /**
  * Makes the function `t` of a folder. `t.in('nl')` gives that of one language, for a letter.
- * A key `reason.X` explains the refusal X on every screen. A key `K.one` replaces K where `{count}` is 1.
+ * A key `K.one` replaces K where `{count}` is 1. A placeholder can name a format, as `{total:money}` does.
  * @template {string} TextKey
  * @param {{en: Record<TextKey, string>, nl: Record<NoInfer<TextKey>, string>}} texts
  * @returns {Translator<TextKey> & {in: (chosen: Language) => Translator<TextKey>}}
  */
 export function defineTexts(texts) {
-  for (const [key, text] of Object.entries(texts[language])) {
-    if (key.startsWith(REASON_PREFIX)) {
-      reasons.set(key.slice(REASON_PREFIX.length), String(text));
+  const shared = Object.entries(texts[language]).filter(([key]) => SHARED_KEY.test(key));
+  Object.assign(sharedTexts, Object.fromEntries(shared));
+  /** @type {(chosen: Language) => Translator<string>} */
+  const translator = (chosen) => (key, values) => {
+    const text = lookUp(texts[chosen], key, values, chosen);
+    if (text === undefined) {
+      throw new Error(`there is no text ${key}`);
     }
-  }
-  return Object.assign(translator(texts[language]), {
-    in: (/** @type {Language} */ chosen) => translator(texts[chosen]),
-  });
+    return text;
+  };
+  return Object.assign(translator(language), { in: translator });
+}
+
+/**
+ * The words for a name that the server sends.
+ * @param {'reason' | 'note' | 'orderKind' | 'operation' | 'dossier' | 'field'} group
+ * @param {string | undefined} name
+ * @param {TextValues} [values]
+ * @returns {string | undefined} undefined unless a folder that has been loaded has the key `group.name`
+ */
+export function wordsFor(group, name, values) {
+  return lookUp(sharedTexts, `${group}.${name}`, values, language);
 }
 
 /**
  * @param {Record<string, string>} texts
- * @returns {Translator<string>}
+ * @param {string} key
+ * @param {TextValues | undefined} values
+ * @param {Language} chosen
  */
-function translator(texts) {
-  return (key, values = {}) => {
-    if (!Object.hasOwn(texts, key)) {
-      throw new Error(`there is no text ${key}`);
-    }
-    const text = (values.count === 1 && texts[`${key}.one`]) || texts[key];
-    return fillIn(text, values);
-  };
+function lookUp(texts, key, values = {}, chosen) {
+  if (!Object.hasOwn(texts, key)) {
+    return undefined;
+  }
+  const text = (values.count === 1 && texts[`${key}.one`]) || texts[key];
+  return text.replace(PLACEHOLDER, (_, name, format) => formatValue(values[name], format, chosen));
 }
 
 /**
- * @param {string} text
- * @param {TextValues} values
+ * @param {string | number | undefined} value
+ * @param {string | undefined} format
+ * @param {Language} chosen
  */
-function fillIn(text, values) {
-  return text.replace(/\{(\w+)}/g, (_, name) => String(values[name] ?? '…'));
-}
-
-/**
- * What a refusal means, and what the reader can do about it.
- * @param {string | undefined} reason a constant of the gateway, the application or a contract
- * @param {TextValues} [values] those of the refusal
- * @returns {string | undefined} undefined if no folder has words for it
- */
-export function reasonText(reason, values = {}) {
-  const text = reasons.get(reason ?? '');
-  return text && fillIn(text, values);
+function formatValue(value, format, chosen) {
+  if (value == null || !format) {
+    return String(value ?? '…');
+  }
+  const { formatMoney, formatNumber, formatDay, formatMoment } = formatsIn(chosen);
+  /** @type {Record<string, (value: any) => string>} */
+  const formats = { money: formatMoney, number: formatNumber, day: formatDay, moment: formatMoment };
+  return formats[format](value);
 }

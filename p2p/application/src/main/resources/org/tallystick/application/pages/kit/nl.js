@@ -20,6 +20,7 @@ export default {
     'Deze browser kan u vergeten, en een privévenster doet dat altijd. Bewaar uw code, dan kunt u er weer in.',
   'form.moneyExample': 'Bijvoorbeeld 12,50',
   'frame.cannotOpen': 'Deze pagina opent niet',
+  'frame.forStaff': 'Voor medewerkers',
   'frame.skip': 'Naar de inhoud',
   'order.waits': 'Dit wacht op een collega.',
   'order.nothingChangedYet': 'Er verandert niets totdat een ander het heeft goedgekeurd.',
@@ -55,6 +56,8 @@ export default {
   'reason.OutcomeUnknown':
     'We kregen geen antwoord, dus misschien is het gelukt. ' +
     'Druk meteen nog eens op de knop: het gebeurt niet twee keer.',
+  'reason.OrderAltered':
+    'Deze stappen zijn niet de stappen die zijn voorbereid. Keur ze niet goed, en waarschuw uw beheerder.',
   'reason.NotFound': 'We kunnen dit niet vinden.',
   'reason.NotAllowed': 'U mag dit niet doen, of u bent niet meer ingelogd.',
   'reason.WrongSignature': 'De handtekening van deze browser klopt niet. Laad de pagina opnieuw.',

@@ -2,6 +2,7 @@
 import { session, storedTrust } from '../../parts.js';
 import { connect } from '../../tallystick.js';
 import { isUnreachable, refuse } from './errors.js';
+import { signDraft } from './orders.js';
 import { sendWrite } from './requests.js';
 import { settings, storageKey } from './state.js';
 import { SECOND } from './time.js';
@@ -69,6 +70,7 @@ export function read(operation, fields = {}, client = session.client) {
 
 /**
  * Calls an `Operation.Write`, signed by the browser's key. It acts at most once, however often it must be sent.
+ * If the answer is the draft of an order, the key signs that too.
  * @param {string} operation
  * @param {object} [fields]
  * @param {{client?: Client}} [options] that of the page by default
@@ -77,6 +79,9 @@ export function read(operation, fields = {}, client = session.client) {
  */
 export async function write(operation, fields = {}, { client = session.client } = {}) {
   const answer = await sendWrite(client, operation, fields);
+  for (const draft of ordersIn(answer)) {
+    await signDraft(client, draft);
+  }
   return answer;
 }
 

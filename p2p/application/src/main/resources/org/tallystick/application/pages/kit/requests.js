@@ -12,6 +12,8 @@ import { MINUTE, SECOND, pause } from './time.js';
  * @property {string} organisation that of the node
  * @property {string} responsible the organisation that runs the application; another one at an auditor's node
  * @property {string} now the server's time
+ * @property {string[]} writes the names of the operations that need a signature
+ * @property {{person: string, name: string}} [staff] the caller, if enrolled
  */
 
 const STATEMENT_LIFETIME = 5 * MINUTE;
@@ -48,7 +50,7 @@ export async function aboutKit(client) {
  * @param {Client} client
  * @param {string} contract
  * @param {string} name of the record
- * @param {object} fields without `number` and `validUntil`
+ * @param {object} fields without `validUntil`; without `number` for a random one
  * @returns {Promise<SignedStatement>}
  */
 export async function signFreshStatement(client, contract, name, fields) {
@@ -56,7 +58,7 @@ export async function signFreshStatement(client, contract, name, fields) {
   const [random] = crypto.getRandomValues(new BigUint64Array(1));
   const number = String((random >> 1n) | 1n);
   const validUntil = new Date(Date.now() + clockOffset + STATEMENT_LIFETIME).toISOString();
-  return signStatement(client.chainId, schema, name, { ...fields, number, validUntil }, client.keys, client.account);
+  return signStatement(client.chainId, schema, name, { number, ...fields, validUntil }, client.keys, client.account);
 }
 
 /**

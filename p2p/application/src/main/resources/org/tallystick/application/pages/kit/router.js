@@ -32,14 +32,13 @@ import { SECOND } from './time.js';
  * @property {(code?: string) => Promise<void>} [start] connects with the role's key; the code is the secret parameter
  *   `code` of the address, which is then taken out of the browser's history
  * @property {() => Promise<Screen | undefined>} [gate] runs before each screen; one that it returns is shown instead
- * @property {() => Child} [bar] stands in the header
  */
 
 /**
  * @typedef {object} Application
  * @property {() => string} name
  * @property {Record<string, () => Promise<Role>>} roles by the first part of the address; the empty one is the default
- * @property {() => Promise<void>} [load] runs before each screen, after the role has started
+ * @property {(isOpen: boolean) => Promise<void>} [load] runs before each screen, and learns whether the gate is open
  * @property {() => Child} [footer]
  * @property {string} [logo] the address of a square picture
  * @property {string} [timeZone] Europe/Amsterdam by default
@@ -47,6 +46,7 @@ import { SECOND } from './time.js';
  */
 
 const REFRESH_INTERVAL = 5 * SECOND;
+const LEDGER_SCREEN = /^#\/(accounts|blocks|contracts|transactions)\//;
 
 /** The browser lists 250 by default, and install.js needs all. */
 const MAX_LISTED_RESOURCES = 2_000;
@@ -79,7 +79,7 @@ export function startApplication(described) {
   performance.setResourceTimingBufferSize(MAX_LISTED_RESOURCES);
   document.documentElement.lang = language;
   addEventListener('hashchange', () => redraw());
-  addEventListener('click', redrawOnLinkToSelf);
+  addEventListener('click', followLink);
   setInterval(() => document.hidden || refresh(), REFRESH_INTERVAL);
   return redraw();
 }
@@ -127,11 +127,18 @@ export function waitsForColleague() {
 
 /**
  * A link to the present address fires no `hashchange`, but the reader expects a fresh screen.
+ * Sentences about the ledger link to its accounts and transactions, which are on the ledger's own page.
  * @param {MouseEvent} event
  */
-function redrawOnLinkToSelf(event) {
+function followLink(event) {
   const link = event.target instanceof Element && event.target.closest('a:not(.skip)');
-  if (link instanceof HTMLAnchorElement && link.href === location.href) {
+  if (!(link instanceof HTMLAnchorElement)) {
+    return;
+  }
+  const screen = LEDGER_SCREEN.exec(link.getAttribute('href') ?? '')?.[1];
+  if (screen && !Object.hasOwn(application.roles, screen)) {
+    link.href = `../${link.hash}`;
+  } else if (link.href === location.href) {
     redraw();
   }
 }
@@ -158,8 +165,8 @@ async function buildPage(signal) {
       history.replaceState(null, '', `#/${pathTo(`${roleId}/${path}`, others)}`);
     }
     await enterRole(roleId, page.role, code);
-    await application.load?.();
     const gate = await page.role.gate?.();
+    await application.load?.(!gate);
     page.isOpen = !gate;
     page.screen = gate ?? page.role.screens[Object.hasOwn(page.role.screens, path) ? path : ''];
     page.content = await page.screen.draw(others, signal);

@@ -1,7 +1,7 @@
 // A table that the reader can sort, leaf through and export. On a narrow screen each row is a block.
 import { el, fill } from '../../parts.js';
 import { downloadCsv } from './files.js';
-import { formatDecimal, formatIsoDay, formatMoment, formatMoney, formatNumber } from './formats.js';
+import { formatDecimal, formatIsoMoment, formatMoment, formatMoney, formatNumber } from './formats.js';
 import { pageOf, sortRows } from './rows.js';
 import { t } from './texts.js';
 
@@ -58,7 +58,7 @@ export function timeColumn(title, timeOf) {
     title,
     value: (row) => Date.parse(timeOf(row)),
     show: (row) => formatMoment(timeOf(row)),
-    exported: (row) => `${formatIsoDay(timeOf(row))} ${formatMoment(timeOf(row)).slice(-'00:00'.length)}`,
+    exported: (row) => formatIsoMoment(timeOf(row)),
   };
 }
 

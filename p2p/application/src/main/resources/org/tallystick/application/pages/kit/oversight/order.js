@@ -1,0 +1,170 @@
+// One order: who has signed, the application's warnings, the totals, the steps, and the reader's decision.
+import { card, disclosure, el, facts, link, note, session, short } from '../../../parts.js';
+import { pathInRole } from '../address.js';
+import { explain } from '../errors.js';
+import { formatMoment, formatNumber } from '../formats.js';
+import { confirmation, form } from '../forms.js';
+import { wordsFor } from '../language.js';
+import { read } from '../operations.js';
+import { approveOrder, checkedCalls, rejectOrder } from '../orders.js';
+import { aboutKit } from '../requests.js';
+import { redraw } from '../router.js';
+import { SECOND, pause } from '../time.js';
+import { progressBar, spread } from '../widgets.js';
+import { kindOf, nameOf, stateBadge } from './parts.js';
+import { stepsCard } from './steps.js';
+import { t } from './texts.js';
+import { totalsCard } from './totals.js';
+
+/** @import { Child } from '../../../parts.js' */
+/** @import { ReadOrder } from '../../../tallystick.js' */
+/** @import { SignedBy, Summary } from '../orders.js' */
+
+/** @typedef {{key: string, values: Record<string, string | number>, isWarning: boolean}} Note */
+
+/**
+ * As `KitOperations.OrderView`.
+ * @typedef {object} OrderView
+ * @property {Summary} summary
+ * @property {boolean} hasCalls
+ * @property {{contract: string, name: string, sums: {field: string, unit: string, sum: string}[]}[]} totals
+ * @property {number} created
+ * @property {Record<string, number>} changedFields
+ * @property {Note[]} notes
+ */
+
+/** @type {ReadOrder | undefined} the calls that were checked last, since a large order has many pages of steps */
+let lastChecked;
+
+/**
+ * @param {Record<string, string>} parameters `id`, and those of `stepsCard`
+ * @param {AbortSignal} signal
+ * @returns {Promise<Child>}
+ */
+export async function drawOrder(parameters, signal) {
+  /** @type {OrderView} */
+  const view = await read('ShowOrder', { order: parameters.id });
+  const { summary } = view;
+  const { calls, content } = await contentOf(view, parameters);
+  const warningsFirst = view.notes.toSorted((first, second) => Number(second.isWarning) - Number(first.isWarning));
+  return [headCard(summary, signal), warningsFirst.map(showNote), content, await decisionCard(summary, calls)];
+}
+
+/**
+ * An order whose calls cannot be shown can still be rejected, so a failure becomes the content.
+ * @param {OrderView} view
+ * @param {Record<string, string>} parameters
+ * @returns {Promise<{calls?: ReadOrder, content: Child}>}
+ */
+async function contentOf(view, parameters) {
+  const { summary, hasCalls } = view;
+  if (!hasCalls) {
+    return { content: note('bad', t('order.noCalls')) };
+  }
+  try {
+    const calls = lastChecked?.hash === summary.hash ? lastChecked : await checkedCalls(session.client, summary);
+    lastChecked = calls;
+    return { calls, content: [totalsCard(view, calls), await stepsCard(summary, calls, parameters)] };
+  } catch (error) {
+    return { content: explain(error) };
+  }
+}
+
+/**
+ * A note without words is shown as it came: a warning must not get lost.
+ * @param {Note} remark
+ */
+function showNote({ key, values, isWarning }) {
+  const text = wordsFor('note', key, values) ?? `${key} ${JSON.stringify(values)}`;
+  return isWarning ? note('warn', el('b', text)) : el('p.lead', text);
+}
+
+/** @param {SignedBy} [signed] */
+function signatory(signed) {
+  return signed && `${nameOf(signed.staff)}, ${formatMoment(signed.at)}`;
+}
+
+/**
+ * @param {Summary} summary
+ * @param {AbortSignal} signal
+ */
+function headCard(summary, signal) {
+  const { order, state, failed } = summary;
+  return card(
+    null,
+    spread(el('h2', kindOf(summary)), stateBadge(summary)),
+    facts(
+      [t('approvals.preparedBy'), signatory(summary.preparer)],
+      [t('approvals.approvedBy'), signatory(summary.approver)],
+      [t('approvals.rejectedBy'), signatory(summary.rejecter)],
+      [t('order.expires'), state === 'PREPARED' ? formatMoment(summary.expiresAt) : null],
+      [t('approvals.steps'), formatNumber(summary.steps)],
+    ),
+    summary.approver && summary.done < summary.steps && progress(summary, signal),
+    failed > 0 &&
+      note('bad', link(pathInRole('order', { id: order, failed: 1 }), t('order.failed', { count: failed }))),
+  );
+}
+
+/**
+ * Follows an order that is being carried out, and draws the screen again when it has ended.
+ * @param {Summary} first
+ * @param {AbortSignal} signal
+ */
+function progress(first, signal) {
+  const bar = progressBar(first.steps);
+  const text = el('p');
+  const follow = async () => {
+    let summary = first;
+    while (!signal.aborted && summary.state === first.state) {
+      text.textContent = t('order.progress', { done: summary.done, steps: summary.steps });
+      if (summary.state !== 'APPROVED') {
+        return;
+      }
+      bar.show(summary.done + summary.failed);
+      await pause(SECOND);
+      ({ summary } = await read('ShowOrder', { order: first.order }).catch(() => ({ summary })));
+    }
+    if (!signal.aborted) {
+      await redraw();
+    }
+  };
+  follow();
+  return [text, bar.element];
+}
+
+/**
+ * The contract decides who may sign. This only leaves out what it would surely refuse.
+ * @param {Summary} summary
+ * @param {ReadOrder} [calls] as they are shown
+ */
+async function decisionCard(summary, calls) {
+  const { staff, organisation, responsible } = await aboutKit(session.client);
+  if (organisation !== responsible || !['PREPARED', 'APPROVED'].includes(summary.state)) {
+    return null;
+  }
+  const isOwn = summary.preparer?.staff.person === staff?.person;
+  const reject = async () => {
+    await rejectOrder(session.client, summary);
+    await redraw(t('order.rejected'));
+  };
+  const rejection = el('div.danger', form(el('p', t('order.rejectHelp')), { label: t('order.reject'), run: reject }));
+  return card(
+    t('order.decision'),
+    summary.state === 'PREPARED' && (isOwn ? el('p', t('order.own')) : calls && approvalForm(summary, calls)),
+    disclosure(t('order.rejectTitle'), rejection),
+  );
+}
+
+/**
+ * @param {Summary} summary
+ * @param {ReadOrder} calls
+ */
+function approvalForm(summary, calls) {
+  const approve = async () => {
+    await approveOrder(session.client, summary, calls);
+    await redraw(t('order.approved'));
+  };
+  const fields = [el('p.soft', t('order.fingerprint'), ' ', short(calls.hash)), confirmation(t('order.checked'))];
+  return form(fields, { label: t('order.approve'), run: approve });
+}

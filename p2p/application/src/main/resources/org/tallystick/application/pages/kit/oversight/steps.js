@@ -1,0 +1,95 @@
+// The steps of an order in words. The calls are those that the browser has decoded and hashed; the server adds only
+// what the dossiers hold, and how a step has ended.
+import { card, disclosure, el, fields, link, note, sentence } from '../../../parts.js';
+import { language } from '../../../words.js';
+import { pathInRole } from '../address.js';
+import { wordsFor } from '../language.js';
+import { read } from '../operations.js';
+import { linkButton, row } from '../widgets.js';
+import { isAdoption, isChangeOf, withoutBookkeeping } from './calls.js';
+import { versionChange } from './parts.js';
+import { t } from './texts.js';
+
+/** @import { Child } from '../../../parts.js' */
+/** @import { ContractRecord, ReadOrder } from '../../../tallystick.js' */
+/** @import { Summary } from '../orders.js' */
+/** @import { VersionChange } from './parts.js' */
+
+/**
+ * As `KitOperations.StepView`.
+ * @typedef {object} StepView
+ * @property {number} index
+ * @property {{change?: VersionChange}[]} calls
+ * @property {{reason: string, text: Record<string, string>}} [failure]
+ */
+
+/** @typedef {(value: any) => Child | Promise<Child>} CallSentence gets the call's fields; numbers are strings */
+
+/** @type {Map<string, CallSentence>} */
+const callSentences = new Map();
+
+/**
+ * Gives calls the application's own sentences, with names for ids. Others get those of their contracts.
+ * @param {Record<string, CallSentence>} sentences by `contract.Call`; one that gives nothing leaves it to the contract
+ */
+export function defineCallSentences(sentences) {
+  Object.entries(sentences).forEach(([call, describe]) => callSentences.set(call, describe));
+}
+
+/**
+ * @param {Summary} summary
+ * @param {ReadOrder} calls
+ * @param {Record<string, string>} parameters the first step, and the filters of `ShowSteps`
+ * @returns {Promise<Child>}
+ */
+export async function stepsCard({ order }, calls, { from = '0', call, field, failed }) {
+  const start = Number(from);
+  /** @type {{steps: StepView[], next?: number}} */
+  const page = await read('ShowSteps', { order, from: start, call, field, failed: failed ? true : undefined });
+  const isFiltered = Boolean(call || field || failed);
+  const views = new Map(page.steps.map((view) => [view.index, view]));
+  const unfiltered = calls.steps.slice(start, page.next ?? undefined).map((_, offset) => start + offset);
+  const indexes = isFiltered ? [...views.keys()] : unfiltered;
+  const items = await Promise.all(indexes.map((index) => stepItem(index, calls.steps[index], views.get(index))));
+  const further = page.next && pathInRole('order', { id: order, from: page.next, call, field, failed });
+  const all = link(pathInRole('order', { id: order }), t('order.allSteps'));
+  return card(
+    t('order.exactly'),
+    (isFiltered || start > 0 || page.next != null) &&
+      el('p.soft', t('order.onlySome'), ' ', (isFiltered || start > 0) && all),
+    el('ol.steps', items),
+    further ? row(linkButton(further, t('order.moreSteps'))) : null,
+  );
+}
+
+/**
+ * @param {number} index
+ * @param {ContractRecord[]} step
+ * @param {StepView} [view]
+ */
+async function stepItem(index, step, view) {
+  const told = withoutBookkeeping(step).map((call) => callInWords(call, view?.calls[step.indexOf(call)]?.change));
+  const failure = view?.failure;
+  const reason = failure && (failure.text[language] ?? wordsFor('reason', failure.reason) ?? failure.reason);
+  const details = step.map((call) => [el('p', el('code', `${call.contract}.${call.name}`)), fields(call)]);
+  return el(
+    'li',
+    { value: index + 1 },
+    await Promise.all(told),
+    reason && note('bad', t('order.stepFailed', { reason })),
+    disclosure(t('order.details'), details),
+  );
+}
+
+/**
+ * @param {ContractRecord} call
+ * @param {VersionChange} [change]
+ * @returns {Promise<Child>}
+ */
+async function callInWords(call, change) {
+  if (isAdoption(call)) {
+    return isChangeOf(change, call) ? versionChange(change) : note('bad', t('order.unseen'));
+  }
+  const own = await callSentences.get(`${call.contract}.${call.name}`)?.(call.value);
+  return el('p', own || sentence(call, { whole: true }));
+}

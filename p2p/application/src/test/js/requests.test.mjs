@@ -1,0 +1,53 @@
+import './browser.mjs';
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import test from 'node:test';
+import { session } from '#gateway/parts.js';
+import { verifyStatement } from '#gateway/tallystick.js';
+import { readOrRecall } from '#kit/operations.js';
+import { sendWrite } from '#kit/requests.js';
+import { SERVER_TIME, TYPES, fail, madeUpClient } from './made-up-client.mjs';
+
+const NO_PAUSES = [0, 0];
+
+test("a write is signed over its operation and its salted body, and ends by the server's clock", async () => {
+  const client = await madeUpClient({ Rename: () => 7 });
+  assert.equal(await sendWrite(client, 'Rename', { name: 'Zoë' }), 7);
+  const { body, salt, number, validUntil, signatures } = client.sent[0].fields;
+  const request = createHash('sha256').update(salt, 'hex').update(body).digest('hex');
+  const statement = { organisation: 'Assen', operation: 'Rename', request, number, validUntil };
+  const schema = { contract: 'dossiers', types: TYPES };
+  assert.equal(body, '{"name":"Zoë"}');
+  assert.ok(await verifyStatement(client.chainId, schema, 'Intent', { statement, signer: client.account, signatures }));
+  const minutesAhead = (Date.parse(validUntil) - Date.parse(SERVER_TIME)) / 60_000;
+  assert.ok(minutesAhead >= 5 && minutesAhead < 10);
+});
+
+test('a write without an answer is the same request when the reader tries again, and a new one after that', async () => {
+  let isDown = true;
+  const client = await madeUpClient({ Pay: () => isDown && fail('UNREACHABLE') });
+  await assert.rejects(sendWrite(client, 'Pay', { cents: 5 }, NO_PAUSES), { reason: 'OutcomeUnknown' });
+  isDown = false;
+  await sendWrite(client, 'Pay', { cents: 5 }, NO_PAUSES);
+  await sendWrite(client, 'Pay', { cents: 5 }, NO_PAUSES);
+  const numbers = client.sent.map(({ fields }) => fields.number);
+  assert.deepEqual(
+    numbers.map((number) => numbers.indexOf(number)),
+    [0, 0, 0, 0, 4],
+  );
+});
+
+test('a refusal is not sent again', async () => {
+  const client = await madeUpClient({ Pay: () => fail('WrongPin', 422) });
+  await assert.rejects(sendWrite(client, 'Pay', {}, NO_PAUSES), { reason: 'WrongPin' });
+  assert.equal(client.sent.length, 1);
+});
+
+test('a stored answer stands in for a server that is away, and not after a refusal', async () => {
+  const answers = [() => 'open', () => fail('UNREACHABLE'), () => fail('NotAllowed', 422), () => fail('UNREACHABLE')];
+  session.client = await madeUpClient({ Shop: () => answers.shift()?.() });
+  assert.equal(await readOrRecall('Shop'), 'open');
+  assert.equal(await readOrRecall('Shop'), 'open');
+  await assert.rejects(readOrRecall('Shop'), { reason: 'NotAllowed' });
+  await assert.rejects(readOrRecall('Shop'), { reason: 'UNREACHABLE' });
+});
