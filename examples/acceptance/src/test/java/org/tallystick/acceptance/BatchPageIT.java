@@ -1,24 +1,32 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.tallystick.acceptance.PageIT.go;
 import static org.tallystick.acceptance.PageIT.press;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Receipt;
 import org.tallystick.projection.Grants;
+import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
+import org.tallystick.projection.TownOffice;
 
 /** How the page shows a transaction with several calls, and how its forms take "no limit". */
 class BatchPageIT extends InBrowser {
@@ -54,6 +62,39 @@ class BatchPageIT extends InBrowser {
             form.getByLabel("Account").fill(Town.id(Town.FAMILY).toString());
             form.getByLabel("Up to").fill("no limit");
             see(page, "maximum: no limit");
+            page.context().close();
+        }
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void theCallsOfAStepAreShownAndProvenAndItsOrderIsListed() throws Exception {
+        HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+        SqlProjection lists = SqlProjection.embedded(directory);
+        try (Ledger ledger = Town.node(directory, genesis -> genesis.contract(ApprovalsContract.ID, 1))
+                .service(lists)
+                .service(gateway)
+                .open()) {
+            ledger.ready().join();
+            TownOffice office = new TownOffice(ledger);
+            Call<?> issue = new TokenContract.Issue("SWIM", Town.id(Town.FAMILY), Amount.of(5));
+            List<Run> runs = office.approved(List.of(office.step(issue), office.step(issue, new Grants.Withdraw(7))));
+            List<CallResult<StepResult>> results = ledger.account(Town.FAMILY).callInOrder(runs).join();
+            Page page = visitor("en", 1_280, gateway.uri().toString());
+
+            for (CallResult<StepResult> result : results) {
+                boolean hasFailed = result.resultOrThrow().failure().isPresent();
+                go(page, "transactions/" + result.receiptOrThrow().transactionId());
+                see(page, hasFailed ? "Call 2: Withdraw" : "was carried out; 1 to go");
+                see(page, "Call 1: Issue");
+                press(page, "Check this yourself");
+                see(page, "Validators that signed for it");
+                inspect(page, hasFailed ? "step-failed" : "step-done");
+            }
+            await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
+            go(page, "contracts/approvals/orders");
+            see(page, "carried out");
+            inspect(page, "orders");
             page.context().close();
         }
         assertThat(errors).isEmpty();
