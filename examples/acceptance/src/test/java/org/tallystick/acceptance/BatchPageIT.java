@@ -79,7 +79,8 @@ class BatchPageIT extends InBrowser {
             TownOffice office = new TownOffice(ledger);
             Call<?> issue = new TokenContract.Issue("SWIM", Town.id(Town.FAMILY), Amount.of(5));
             List<Run> runs = office.approved(List.of(office.step(issue), office.step(issue, new Grants.Withdraw(7))));
-            List<CallResult<StepResult>> results = ledger.account(Town.FAMILY).callInOrder(runs).join();
+            List<CallResult<StepResult>> results =
+                    ledger.account(Town.FAMILY).callInOrder(runs).join();
             Page page = visitor("en", 1_280, gateway.uri().toString());
 
             for (CallResult<StepResult> result : results) {

@@ -71,7 +71,7 @@ abstract class InBrowser {
                 .setFullPage(true)
                 .setPath(Path.of("target", "screenshots", name + ".png")));
         Object found = page.evaluate("""
-            async () => (await axe.run({resultTypes: ['violations']})).violations.map(one => `${one.id} ${one.nodes[0].html}`)
+            async () => (await axe.run({preload: false, resultTypes: ['violations']})).violations.map(one => `${one.id} ${one.nodes[0].html}`)
               .concat(document.documentElement.scrollWidth > innerWidth ? 'too wide' : [])
               .concat(document.body.innerText.match(/undefined|\\[object|NaN|\\bnull\\b/) ?? [])""");
         ((List<?>) found).forEach(violation -> errors.add(name + ": " + violation));

@@ -58,7 +58,8 @@ class GatewayOrderTest extends GatewayFixture {
 
     @Test
     void manyStepsShareBlocksAndKeepTheirOrderBesideOtherCalls() {
-        List<Run> runs = office.approved(Collections.nCopies(Integer.getInteger("tallystick.steps", 300), office.step(ISSUE)));
+        List<Run> runs =
+                office.approved(Collections.nCopies(Integer.getInteger("tallystick.steps", 300), office.step(ISSUE)));
 
         CompletableFuture<List<CallResult<StepResult>>> sent =
                 ledger.account(Town.FAMILY).callInOrder(runs);
@@ -92,7 +93,8 @@ class GatewayOrderTest extends GatewayFixture {
 
     @Test
     void documentsAndProofsHaveTheCallsOfAStepOnlyIfItTookEffect() throws MalformedException {
-        List<CallResult<StepResult>> results = send(office.approved(List.of(office.step(ISSUE), office.step(ISSUE, IMPOSSIBLE))));
+        List<CallResult<StepResult>> results =
+                send(office.approved(List.of(office.step(ISSUE), office.step(ISSUE, IMPOSSIBLE))));
         Hash done = results.get(0).receiptOrThrow().transactionId();
         Hash failed = results.get(1).receiptOrThrow().transactionId();
 
