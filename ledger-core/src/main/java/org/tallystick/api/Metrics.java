@@ -22,6 +22,7 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
  * @param verification of each batch of transaction signatures
  * @param execution of each block, built or checked
  * @param sync of each commit of final blocks to the disk
+ * @param finality of each new transaction that was submitted to this node, until it was final here
  * @param storeBytes on the disk; 0 while the store is unavailable
  * @param services the {@linkplain LedgerService#metrics() figures} of its services, such as the gateway
  * @param quotas of all organisations, as of the last final block; none on a ledger without members
@@ -42,6 +43,7 @@ public record Metrics(
         Durations verification,
         Durations execution,
         Durations sync,
+        Durations finality,
         long storeBytes,
         List<QuotaUse> quotas,
         Map<Rejection.Reason, Long> rejected,
@@ -121,6 +123,7 @@ public record Metrics(
         histogram(all, "verification", "Time to verify a batch of signatures", verification);
         histogram(all, "execution", "Time to execute a block", execution);
         histogram(all, "sync", "Time to commit final blocks to the disk", sync);
+        histogram(all, "finality", "Time from the submission of a transaction until it is final", finality);
         shares(all);
         attachments.ifPresent(usage -> attachments(all, usage));
         projection.ifPresent(lag -> {

@@ -305,16 +305,22 @@ final class RecordClasses implements Binding {
 
     private void collectLabels(String path, AnnotatedElement element) {
         for (Label label : element.getAnnotationsByType(Label.class)) {
-            addLabel(label.in(), path, label.value());
+            labelsFor(label.in(), path, label.value()).put(path, label.value());
         }
     }
 
+    /** Adds a label unless an annotation gives that path one, now or later. */
     void addLabel(String language, String path, String text) {
+        labelsFor(language, path, text).putIfAbsent(path, text);
+    }
+
+    /** The labels of a language, to which the given one may be added. */
+    private SortedMap<String, String> labelsFor(String language, String path, String text) {
         if (!language.matches("[a-z]{2}") || text.length() > MAX_LABEL_LENGTH) {
             throw new IllegalArgumentException(
                     "the label of " + path + " needs a language of two letters, and at most 500 characters");
         }
-        labels.computeIfAbsent(language, unused -> new TreeMap<>()).put(path, text);
+        return labels.computeIfAbsent(language, unused -> new TreeMap<>());
     }
 
     private static AnnotatedElement field(Class<?> type, String name) {

@@ -87,8 +87,8 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     /**
-     * Adds what people read in one language, as {@link Label}s do one by one. Give a path its label in only one of the
-     * two ways.
+     * Adds what people read in one language, as {@link Label}s do one by one. Where a path has both, the annotation
+     * counts.
      *
      * @param language two letters of ISO 639-1
      * @param lines each {@code path = text}, such as {@code amount = bedrag}; {@link Label} lists the kinds of path

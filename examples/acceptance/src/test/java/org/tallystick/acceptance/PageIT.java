@@ -219,7 +219,7 @@ class PageIT extends InBrowser {
         go(second, "governance");
         Page first = as(MUNICIPALITY);
         go(first, "contracts/access");
-        first.click("summary:text-is('Stop')");
+        first.click("summary:text-is('Stop a contract')");
         Locator form = first.locator("details[open]");
         form.getByLabel("Contract").fill("grants");
         form.getByLabel("Reason").fill("audit");

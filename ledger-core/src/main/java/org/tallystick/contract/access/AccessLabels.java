@@ -3,10 +3,6 @@ package org.tallystick.contract.access;
 /** What people read of the contract {@code access}, besides the labels on its records. */
 final class AccessLabels {
     static final String ENGLISH = """
-            Grant = Give {holder.account} the role {holder.role} in "{holder.scope}". Limit: {terms.upTo}. End: \
-            {terms.until}.
-            GrantToGuest = Give the guest {holder.account} the role {holder.role} in "{holder.scope}". Limit: \
-            {terms.upTo}. End: {terms.until}.
             Renounce = Give up the role {role} in "{scope}".
             AdminRoleSet = Holders of {admin} now grant and revoke the role {role}.
             StopWanted = {sender} asked to stop {veto.contract} until {halt.until}. Reason: {halt.reason}.
@@ -38,10 +34,6 @@ final class AccessLabels {
             """;
 
     static final String DUTCH = """
-            Grant = Geef {holder.account} de rol {holder.role} in "{holder.scope}". Limiet: {terms.upTo}. Einde: \
-            {terms.until}.
-            GrantToGuest = Geef de gast {holder.account} de rol {holder.role} in "{holder.scope}". Limiet: \
-            {terms.upTo}. Einde: {terms.until}.
             Renounce = Geef de rol {role} in "{scope}" op.
             AdminRoleSet = Wie de rol {admin} heeft, beheert nu de rol {role}.
             StopWanted = {sender} vroeg om {veto.contract} stil te leggen tot {halt.until}. Reden: {halt.reason}.

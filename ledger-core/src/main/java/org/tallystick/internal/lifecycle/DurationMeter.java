@@ -21,13 +21,21 @@ public final class DurationMeter {
 
     /** Does the work, and counts it unless it throws. */
     public <T> T time(Supplier<T> work) {
-        long began = nanoTime.getAsLong();
+        Runnable end = begin();
         T result = work.get();
-        long took = nanoTime.getAsLong() - began;
-        int found = Collections.binarySearch(Metrics.Durations.BOUNDS, took / 1e9);
-        buckets.incrementAndGet(found < 0 ? -found - 1 : found);
-        nanos.addAndGet(took);
+        end.run();
         return result;
+    }
+
+    /** Begins a measurement, which counts when the result is run. */
+    public Runnable begin() {
+        long began = nanoTime.getAsLong();
+        return () -> {
+            long took = nanoTime.getAsLong() - began;
+            int found = Collections.binarySearch(Metrics.Durations.BOUNDS, took / 1e9);
+            buckets.incrementAndGet(found < 0 ? -found - 1 : found);
+            nanos.addAndGet(took);
+        };
     }
 
     /** The histogram so far. */

@@ -120,11 +120,20 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
         NodeParts now = node();
-        return now.changes()
+        long headHeight = now.chain().head().ref().height();
+        Runnable countFinality = owner.meters().finality.begin();
+        CompletableFuture<SubmitResult> outcome = now.changes()
                 .give(
                         now.admission().submit(transaction, client),
                         (answer, reason) -> answer.complete(new SubmitResult.Indeterminate(
                                 TransactionCodec.id(transaction.body()), reason.getMessage())));
+        var unused = outcome.thenAccept(result -> {
+            // A transaction that was final before is answered at once, which says nothing of the ledger's speed.
+            if (result instanceof SubmitResult.Final done && done.receipt().height() > headHeight) {
+                countFinality.run();
+            }
+        });
+        return outcome;
     }
 
     @Override

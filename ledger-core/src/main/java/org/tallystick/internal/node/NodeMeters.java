@@ -35,6 +35,7 @@ import org.tallystick.spi.storage.StorageException;
 final class NodeMeters {
     final DurationMeter execution;
     final DurationMeter sync;
+    final DurationMeter finality;
     final RejectionMeter rejections;
     private final DurationMeter verification;
     final AtomicLong transactions = new AtomicLong();
@@ -44,6 +45,7 @@ final class NodeMeters {
     NodeMeters(LongSupplier nanoTime) {
         execution = new DurationMeter(nanoTime);
         sync = new DurationMeter(nanoTime);
+        finality = new DurationMeter(nanoTime);
         rejections = new RejectionMeter(nanoTime);
         verification = new DurationMeter(nanoTime);
     }
@@ -108,6 +110,7 @@ final class NodeMeters {
                 verification.read(),
                 execution.read(),
                 sync.read(),
+                finality.read(),
                 size(node.store()),
                 quotas(head),
                 rejections.counts(),

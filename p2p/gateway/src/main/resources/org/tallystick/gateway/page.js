@@ -1,4 +1,5 @@
 // The start of the page: connects to the gateway, and keeps what is shown up to date.
+import { forgetNames, nameAccountsOnScreen } from './js/page/account-names.js';
 import { refresh } from './js/page/actions.js';
 import { areUpdatesPaused, drawFrame, showConnection, showLostBlocks } from './js/page/frame.js';
 import { drawScreen } from './js/page/router.js';
@@ -72,6 +73,9 @@ async function keepUpToDate(client, signal) {
       refreshesDue = Math.max(0, refreshesDue - 1);
       await readStatus(client).then(refresh, () => {}); // the stream reports a lost connection
     }
+    if (isWatched) {
+      nameAccountsOnScreen();
+    }
   }
 }
 
@@ -82,6 +86,7 @@ async function openSession() {
   client.trust = storedTrust(client.chainId);
   checkSameLedger(client.chainId);
   session.client = client;
+  forgetNames();
   await readStatus(client);
   return client;
 }

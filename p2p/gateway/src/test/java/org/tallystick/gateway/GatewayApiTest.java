@@ -154,6 +154,7 @@ class GatewayApiTest extends GatewayFixture {
                         "tallystick_transactions_total 1\n",
                         "tallystick_projection_lag_blocks 0\n",
                         "tallystick_sync_seconds_count 1\n",
+                        "tallystick_finality_seconds_bucket",
                         "tallystick_verification_seconds_bucket{le=\"+Inf\"} 1\n",
                         "tallystick_validator_signed_total{validator=\"Town hall\"} 1\n");
     }

@@ -86,7 +86,7 @@ public final class GatewayServer {
         List<Route> routes = new ArrayList<>();
         routes.add(new SubmitRoute(ledger, budgets, readers).route());
         routes.addAll(new DraftRoutes(ledger).routes());
-        routes.addAll(new NodeRoutes(ledger).routes());
+        routes.addAll(new NodeRoutes(ledger, settings.application().isPresent()).routes());
         routes.addAll(new ChainRoutes(ledger).routes());
         routes.addAll(new ProofRoutes(ledger).routes());
         routes.addAll(new ContractRoutes(ledger, timeouts.query()).routes());

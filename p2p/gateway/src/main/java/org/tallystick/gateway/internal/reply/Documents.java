@@ -44,6 +44,7 @@ public final class Documents {
      *
      * @param pending the number of transactions in the mempool
      * @param projectionLag the number of final blocks that the projection lacks; empty without a projection
+     * @param hasApplication whether the gateway serves one under {@code /app/}
      */
     public record NodeStatus(
             HealthReport health,
@@ -58,7 +59,17 @@ public final class Documents {
             List<PeerEntry> peers,
             List<AccountName> governors,
             List<QuotaEntry> quotas,
-            Optional<Long> projectionLag) {}
+            Optional<Long> projectionLag,
+            Finality finality,
+            boolean hasApplication) {}
+
+    /**
+     * How long the transactions that were submitted to this node took to become final.
+     *
+     * @param counts up to each of {@link Metrics.Durations#BOUNDS}, and then of all
+     * @param millis their sum
+     */
+    public record Finality(List<Long> counts, long millis) {}
 
     /** The two quotas of an organisation, each with its use. */
     public record QuotaEntry(String organisation, long bytesPerDay, long bytesUsed, long stateBytes, long stateUsed) {}

@@ -10,6 +10,7 @@ import org.tallystick.api.Projection;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.gateway.internal.reply.Documents.AccountName;
+import org.tallystick.gateway.internal.reply.Documents.Finality;
 import org.tallystick.gateway.internal.reply.Documents.GenesisDocument;
 import org.tallystick.gateway.internal.reply.Documents.HealthReport;
 import org.tallystick.gateway.internal.reply.Documents.NodeStatus;
@@ -28,9 +29,11 @@ import org.tallystick.model.Validator;
 /** Health, metrics, status and genesis of the node. */
 public final class NodeRoutes {
     private final Ledger ledger;
+    private final boolean hasApplication;
 
-    public NodeRoutes(Ledger ledger) {
+    public NodeRoutes(Ledger ledger, boolean hasApplication) {
         this.ledger = ledger;
+        this.hasApplication = hasApplication;
     }
 
     public List<Route> routes() {
@@ -103,7 +106,9 @@ public final class NodeRoutes {
                 peers(),
                 governors(),
                 metrics.quotas().stream().map(NodeRoutes::quotaEntry).toList(),
-                metrics.projection().map(Projection.Lag::blocks));
+                metrics.projection().map(Projection.Lag::blocks),
+                new Finality(metrics.finality().counts(), Math.round(metrics.finality().seconds() * 1_000)),
+                hasApplication);
     }
 
     private List<PeerEntry> peers() {

@@ -1,6 +1,6 @@
 // The columns of a table or an event, as the projection flattens their records.
+import { contentType, fieldsOf, inRecord, quantityField, title } from './labels.js';
 import { t } from './texts.js';
-import { contentType, fieldsOf, title } from './values.js';
 
 /** @import { Schema, ValueType } from '../../tallystick.js' */
 
@@ -9,6 +9,7 @@ import { contentType, fieldsOf, title } from './values.js';
  * @property {string} path into a row, such as `value.terms.until`
  * @property {ValueType} type
  * @property {string} name for people
+ * @property {string} [within] the name of the record's field that has it
  */
 
 /**
@@ -27,9 +28,14 @@ function flatten(schema, column) {
     case 'named':
       return type.of.flatMap((/** @type {string} */ record) => flatten(schema, { ...column, type: { type: record } }));
     default: {
+      const count = quantityField(schema, type.type);
+      if (count) {
+        return [{ ...column, path: `${path}.${count.name}`, type: count }];
+      }
+      const within = path.includes('.') ? column.name : undefined;
       const ofFields = fieldsOf(schema, type.type)?.flatMap((field) => {
         const name = title(schema, `${type.type}.${field.name}`);
-        return flatten(schema, { path: `${path}.${field.name}`, type: field, name });
+        return flatten(schema, { path: `${path}.${field.name}`, type: field, name, within });
       });
       return ofFields ?? [column];
     }
@@ -49,7 +55,11 @@ export function columnsOf(schema, name) {
   const second = { path: 'value', type: table?.value ?? { type: name }, name: t('common.value') };
   const columns = [...flatten(schema, first), ...flatten(schema, second)];
   const byPath = new Map(columns.map((column) => [column.path, column])); // variants share fields of the same name
-  return [...byPath.values()];
+  const all = [...byPath.values()];
+  return all.map((column) => {
+    const isAmbiguous = column.within && all.some((other) => other !== column && other.name === column.name);
+    return isAmbiguous ? { ...column, name: `${column.within}: ${column.name.toLowerCase()}` } : column;
+  });
 }
 
 /**
@@ -59,4 +69,13 @@ export function columnsOf(schema, name) {
  */
 export function cellOf(row, { path }) {
   return path.split('.').reduce((value, step) => value?.[step], row);
+}
+
+/**
+ * The type of a column, with the unit that it has in a row.
+ * @param {any} row
+ * @param {Column} column
+ */
+export function typeIn(row, column) {
+  return inRecord(column.type, cellOf(row, { ...column, path: column.path.replace(/\.\w+$/, '') }));
 }

@@ -3,9 +3,9 @@ import { personalRecordOf } from '../client/attachments.js';
 import { DURATION } from '../client/scalars.js';
 import { disclosure, el, fill, note } from './elements.js';
 import { DECIMAL_SIGN, TIME_UNITS, UNLIMITED, unitOf } from './formats.js';
+import { contentType, fieldsOf, inRecord, title, unitPath, withShownUnit } from './labels.js';
 import { session } from './session.js';
 import { findText, phrase, t } from './texts.js';
-import { contentType, fieldsOf, title } from './values.js';
 
 /** @import { Field, Schema, ValueType } from '../../tallystick.js' */
 /** @import { Attributes, Child } from './elements.js' */
@@ -233,6 +233,33 @@ function listControl(schema, type, name) {
 }
 
 /**
+ * A number whose unit depends on another field. It is emptied when its unit changes.
+ * @param {Schema} schema
+ * @param {Field} field
+ * @param {string} name
+ * @param {SimpleControl} leader of the field with which the path of the unit begins
+ * @returns {Control}
+ */
+function measuredControl(schema, field, name, leader) {
+  const readUnit = () => {
+    try {
+      return inRecord(field, { [String(unitPath(field)?.[0])]: leader.read() }).unit;
+    } catch {
+      return undefined; // a nested record cannot be read until it is filled in
+    }
+  };
+  const unit = { node: el('div'), read: readUnit };
+  let shownUnit = readUnit();
+  leader.node.addEventListener('input', () => {
+    if (shownUnit !== readUnit()) {
+      shownUnit = readUnit();
+      unit.node.dispatchEvent(new Event('input'));
+    }
+  });
+  return dependentControl(unit, (fixed) => control(schema, { ...field, unit: fixed ?? field.unit }, name));
+}
+
+/**
  * @param {Schema} schema
  * @param {string} record
  * @param {Field[]} fields
@@ -240,7 +267,16 @@ function listControl(schema, type, name) {
  * @returns {Control}
  */
 function recordControl(schema, record, fields, name) {
-  const controls = fields.map((field) => control(schema, field, title(schema, `${record}.${field.name}`)));
+  const nameOf = (/** @type {Field} */ field) => title(schema, `${record}.${field.name}`);
+  const controls = fields.map((field) => control(schema, field, nameOf(field)));
+  for (const [index, field] of fields.entries()) {
+    const leading = fields.findIndex((other) => other.name === unitPath(field)?.[0]);
+    if (leading >= 0) {
+      const leader = { node: el('div', controls[leading].node), read: controls[leading].read };
+      controls[leading] = leader;
+      controls[index] = measuredControl(schema, field, nameOf(field), leader);
+    }
+  }
   const nodes = controls.map(({ node }) => node);
   return {
     node: name ? el('fieldset', el('legend', name), nodes) : nodes,
@@ -331,7 +367,7 @@ export function control(schema, type, name = '') {
     case 'long':
     case 'int':
     case 'amount':
-      return numberField(type, name);
+      return numberField(withShownUnit(schema, type), name);
     case 'boolean':
       return checkbox(name);
     case 'text':

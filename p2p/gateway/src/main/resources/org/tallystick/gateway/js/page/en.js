@@ -21,12 +21,13 @@ export const EN = {
   'common.transaction': 'Transaction',
   'common.validators': 'Validators',
   'common.governors': 'Governors',
-  'common.everywhere': 'everywhere',
+  'common.everywhere': 'all scopes',
   'common.nothingYet': 'Nothing yet.',
   'common.nextPage': 'Next page',
   'common.working': 'One moment…',
 
   // The frame around all screens
+  'frame.application': 'To the application',
   'frame.skip': 'Skip to the content',
   'frame.search': 'Search',
   'frame.searchHint': 'Block number, id or name',
@@ -57,7 +58,24 @@ export const EN = {
   'value.attachment': '{kind}, kept beside the ledger',
   'value.keeper': 'The keeper',
   'value.inCall': 'Call {number}:',
+  'value.sender': 'The sender',
   'value.asked': '{sender} asked: {call}',
+
+  'accountName.node': 'Node of {organisation}',
+  'accountName.office': 'Office ({office})',
+  'accountName.staff': 'Staff member {person} ({scope})',
+  'accountName.member': 'Account at {organisation}',
+  'accountName.holder': 'Account with the role {role}',
+
+  'name.ledger': 'ledger',
+  'name.statement': 'statement',
+  'name.signer': 'signed by',
+  'name.signatures': 'signatures',
+  'name.available': 'available',
+  'name.needed': 'needed',
+  'name.first': 'first',
+  'name.second': 'second',
+  'name.cause': 'cause',
 
   // The status of a transaction
   'status.SUCCEEDED': 'final',
@@ -177,6 +195,14 @@ export const EN = {
   'overview.members': 'Who takes part',
   'overview.recent': 'What has just happened',
 
+  'activity.title': 'Activity',
+  'activity.none': 'The latest blocks have no transactions.',
+  'activity.summary': 'Transactions since block {first}: {count}. Each bar is {period}.',
+
+  'finality.title': 'Time until final',
+  'finality.none': 'No transaction was sent through this node since it started.',
+  'finality.summary': 'On average {mean}, for transactions sent through this node since it started ({count}).',
+
   'blocks.title': 'Blocks',
   'blocks.madeBy': 'Made by',
   'blocks.transactions': 'Transactions',
@@ -192,6 +218,7 @@ export const EN = {
   'transaction.part': 'Call {number}: {name}',
   'transaction.event': 'Event: {name}',
 
+  'account.knownAs': 'Known as',
   'account.roles': 'Roles',
   'account.role': '{role} ({scope}); limit: {limit}; end: {end}',
   'account.balances': 'Balances',

@@ -9,7 +9,7 @@ import { t } from './texts.js';
 /** The greatest `long`, which stands for no limit. */
 export const UNLIMITED = '9223372036854775807';
 
-const LOCALE = language === 'nl' ? 'nl-NL' : 'en-GB';
+export const LOCALE = language === 'nl' ? 'nl-NL' : 'en-GB';
 const DATE_FORMAT = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'medium' });
 // A day is the same for every reader, so these read and show it in one zone.
 const DAY_FORMAT = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeZone: 'UTC' });

@@ -4,9 +4,10 @@ import { actionButton, output, secondaryButton } from './actions.js';
 import { control } from './controls.js';
 import { el, facts, fill, link, note } from './elements.js';
 import { blockLink } from './formats.js';
+import { fieldsOf } from './labels.js';
 import { isGovernor, lookUpAssetsIn, session } from './session.js';
 import { phrase, t } from './texts.js';
-import { detailsLink, fieldsOf, sentence, show, story } from './values.js';
+import { detailsLink, sentence, show, story } from './values.js';
 
 /** @import { Schema, SignedTransaction, ValueType } from '../../tallystick.js' */
 /** @import { Child } from './elements.js' */

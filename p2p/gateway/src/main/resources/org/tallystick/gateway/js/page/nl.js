@@ -22,12 +22,13 @@ export const NL = {
   'common.transaction': 'Transactie',
   'common.validators': 'Validators',
   'common.governors': 'Bestuurders',
-  'common.everywhere': 'overal',
+  'common.everywhere': 'alle bereiken',
   'common.nothingYet': 'Nog niets.',
   'common.nextPage': 'Volgende pagina',
   'common.working': 'Een ogenblik…',
 
   // The frame around all screens
+  'frame.application': 'Naar de toepassing',
   'frame.skip': 'Naar de inhoud',
   'frame.search': 'Zoek',
   'frame.searchHint': 'Bloknummer, id of naam',
@@ -58,7 +59,24 @@ export const NL = {
   'value.attachment': '{kind}, bewaard naast het grootboek',
   'value.keeper': 'De termijnbewaker',
   'value.inCall': 'Opdracht {number}:',
+  'value.sender': 'De afzender',
   'value.asked': '{sender} vroeg: {call}',
+
+  'accountName.node': 'Node van {organisation}',
+  'accountName.office': 'Bureau ({office})',
+  'accountName.staff': 'Medewerker {person} ({scope})',
+  'accountName.member': 'Account bij {organisation}',
+  'accountName.holder': 'Account met de rol {role}',
+
+  'name.ledger': 'grootboek',
+  'name.statement': 'verklaring',
+  'name.signer': 'ondertekend door',
+  'name.signatures': 'handtekeningen',
+  'name.available': 'beschikbaar',
+  'name.needed': 'nodig',
+  'name.first': 'eerste',
+  'name.second': 'tweede',
+  'name.cause': 'oorzaak',
 
   // The status of a transaction
   'status.SUCCEEDED': 'definitief',
@@ -185,6 +203,14 @@ export const NL = {
   'overview.members': 'Wie doet mee',
   'overview.recent': 'Wat er net is gebeurd',
 
+  'activity.title': 'Activiteit',
+  'activity.none': 'In de laatste blokken staan geen transacties.',
+  'activity.summary': 'Transacties sinds blok {first}: {count}. Elke staaf is {period}.',
+
+  'finality.title': 'Tijd tot definitief',
+  'finality.none': 'Sinds de start is via deze node geen transactie verstuurd.',
+  'finality.summary': 'Gemiddeld {mean}, voor transacties die sinds de start via deze node gingen ({count}).',
+
   'blocks.title': 'Blokken',
   'blocks.madeBy': 'Gemaakt door',
   'blocks.transactions': 'Transacties',
@@ -200,6 +226,7 @@ export const NL = {
   'transaction.part': 'Opdracht {number}: {name}',
   'transaction.event': 'Gebeurtenis: {name}',
 
+  'account.knownAs': 'Bekend als',
   'account.roles': 'Rollen',
   'account.role': '{role} ({scope}); limiet: {limit}; einde: {end}',
   'account.balances': 'Saldo’s',

@@ -1,5 +1,6 @@
 // Draws the screen that the address names. An address is #/SECTION/PART/PART?PARAMETERS.
 import { LedgerError } from '../../tallystick.js';
+import { nameAccountsOnScreen } from './account-names.js';
 import { el, fill } from './elements.js';
 import { ledgerName, main, markCurrentTab } from './frame.js';
 import { accountScreen } from './screens/account.js';
@@ -96,6 +97,7 @@ export async function drawScreen(obstacle) {
   main.dataset.address = hash;
   document.title = `${heading.textContent} · ${ledgerName()}`;
   markCurrentTab(address.section);
+  nameAccountsOnScreen();
   if (visit > 1) {
     main.focus({ preventScroll: true });
     scrollTo(0, 0);

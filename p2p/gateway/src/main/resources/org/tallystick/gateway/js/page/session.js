@@ -19,7 +19,7 @@ import { t } from './texts.js';
  * @property {string} node its id
  * @property {{ready: boolean, state: string, detail: string, time: string}} health
  * @property {string[]} warnings
- * @property {{height: string, timestamp: string}} head
+ * @property {{height: string, hash: string, timestamp: string}} head
  * @property {string} epoch
  * @property {ValidatorStatus[]} validators
  * @property {number} quorum
@@ -28,6 +28,8 @@ import { t } from './texts.js';
  * @property {Quota[]} quotas
  * @property {string} pending the number of waiting transactions
  * @property {string} storeBytes
+ * @property {{counts: string[], millis: string}} finality a cumulative histogram, and its sum
+ * @property {boolean} hasApplication
  * @property {string} [projectionLag] the number of blocks that are not yet in the lists
  */
 

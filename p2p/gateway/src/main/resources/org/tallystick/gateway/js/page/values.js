@@ -1,18 +1,18 @@
 // Shows the values, calls and events of any contract, by its schema and its labels.
 import { stepEvent } from '../client/orders.js';
 import { safeText } from '../../tallystick.js';
-import { language } from '../../words.js';
+import { accountLink } from './account-names.js';
 import { badge, commas, el, facts, lines, link, short } from './elements.js';
 import { date, decimalNumber, lengthOfTime, month, quantity, time } from './formats.js';
-import { DUTCH_NAMES } from './nl-names.js';
+import { contentType, fieldsOf, inRecord, label, quantityField, title, withShownUnit } from './labels.js';
 import { session, shownSchema } from './session.js';
 import { fillIn, findText, phrase, t } from './texts.js';
 
-/** @import { ContractRecord, Field, Receipt, Schema, ValueType } from '../../tallystick.js' */
+/** @import { ContractRecord, Receipt, ValueType } from '../../tallystick.js' */
 /** @import { Child } from './elements.js' */
+/** @import { OptionalSchema } from './labels.js' */
 
 /** @typedef {{whole?: boolean}} ShowOptions `whole` shortens no id; use it where a decision depends on the value */
-/** @typedef {Schema | null | undefined} OptionalSchema built-in types need none */
 
 export const ABSENT = '–';
 
@@ -20,66 +20,12 @@ const MAX_FIELDS_IN_A_SENTENCE = 4;
 const MAX_EVENTS_IN_A_STORY = 4;
 const MAX_CALLS_IN_A_STORY = 4;
 
-/**
- * An account by its name if it has one, and else by its id.
- * @param {string} id
- * @param {ShowOptions} [options]
- */
-export function accountLink(id, { whole } = {}) {
-  const unnamed = whole ? el('code', id) : short(id);
-  const name = session.names.has(id) ? el('bdi', session.names.get(id)) : unnamed;
-  return link(`accounts/${id}`, id === session.key?.account ? phrase('value.ownAccount', { name }) : name);
-}
+/** A label can name one nested record many times, at each depth; so the sentences in one are counted. */
+const MAX_NESTED_SENTENCES = 32;
 
 /** @param {string[]} ids */
 export function accountLinks(ids) {
   return commas(ids.map((id) => accountLink(id)));
-}
-
-/**
- * @param {OptionalSchema} schema
- * @param {string} path such as `Record` or `Record.field`
- * @returns {string | undefined}
- */
-function label(schema, path) {
-  return schema?.labels[language]?.[path] ?? schema?.labels.en?.[path];
-}
-
-/**
- * A record, field or table for people: its label, or else its name in separate words.
- * @param {OptionalSchema} schema
- * @param {string} path a name, `Record.field` or `Enum.NAME`
- * @returns {string}
- */
-export function title(schema, path) {
-  const isMember = path.includes('.'); // the label of a whole record is a sentence, not a title
-  const own = isMember && label(schema, path);
-  if (own) {
-    return own;
-  }
-  const name = path.slice(path.lastIndexOf('.') + 1);
-  const translated = language === 'nl' ? DUTCH_NAMES.get(name) : undefined;
-  const words = translated ?? name.replace(/([a-z\d])([A-Z])|_/g, '$1 $2').toLowerCase();
-  return words.charAt(0).toUpperCase() + words.slice(1);
-}
-
-/**
- * The type of what an `optional` or a `list` holds. Unit and publicity are declared on the container.
- * @param {ValueType} type
- * @returns {ValueType}
- */
-export function contentType({ of, unit, published }) {
-  return { unit, published, ...of };
-}
-
-/**
- * @param {OptionalSchema} schema
- * @param {string} name
- * @returns {Field[] | undefined} undefined unless the name is that of a record
- */
-export function fieldsOf(schema, name) {
-  const definition = schema?.types[name];
-  return typeof definition?.[0] === 'string' ? undefined : /** @type {Field[] | undefined} */ (definition);
 }
 
 /**
@@ -117,9 +63,13 @@ function showDeclared(schema, name, value, options) {
   if (name.startsWith('Attachment<')) {
     return phrase('value.attachment', { kind: el('bdi', title(schema, name.slice('Attachment<'.length, -1))) });
   }
+  const count = quantityField(schema, name);
+  if (count) {
+    return show(schema, inRecord(count, value), value[count.name], options);
+  }
   const pairs = fieldsOf(schema, name)?.map((field) => [
     title(schema, `${name}.${field.name}`),
-    show(schema, field, value[field.name], options),
+    show(schema, inRecord(field, value), value[field.name], options),
   ]);
   return pairs ? facts(...pairs) : el('code', JSON.stringify(value));
 }
@@ -157,7 +107,7 @@ export function show(schema, type, value, options = {}) {
     case 'duration':
       return lengthOfTime(value);
     case 'decimal':
-      return decimalNumber(type, value);
+      return decimalNumber(withShownUnit(schema, type), value);
     case 'boolean':
       return t(value ? 'common.yes' : 'common.no');
     case 'text':
@@ -165,7 +115,7 @@ export function show(schema, type, value, options = {}) {
     case 'long':
     case 'int':
     case 'amount':
-      return quantity(type, value);
+      return quantity(withShownUnit(schema, type), value);
     case 'hash':
     case 'key':
     case 'signature':
@@ -190,23 +140,74 @@ export function fields({ contract, name, value, encoded }) {
 }
 
 /**
- * Follows a path such as `terms.until` into a record.
- * @param {ContractRecord} record
- * @param {string} path
- * @returns {{type: ValueType | undefined, value: any}} without a type if the record has no such field
+ * The name of the record that a field holds, if it holds one.
+ * @param {ValueType} type
+ * @param {any} value
+ * @returns {string}
  */
-function fieldAt(record, path) {
-  const schema = shownSchema(record.contract);
-  /** @type {ValueType | undefined} */
-  let type = { type: record.name };
-  let { value } = record;
-  for (const step of path.split('.')) {
-    /** @type {string} */
-    const recordName = value?._type ?? type?.type;
-    type = fieldsOf(schema, recordName)?.find((field) => field.name === step);
-    value = value?.[step];
+function recordNameOf(type, value) {
+  if (type.type === 'optional') {
+    return recordNameOf(type.of, value);
   }
-  return { type, value };
+  return type.type === 'named' ? value?._type : type.type;
+}
+
+/** Tells one record in the words of its label, with the records in it. */
+class Telling {
+  #schema;
+  #options;
+  #sentences = 0;
+
+  /**
+   * @param {OptionalSchema} schema
+   * @param {ShowOptions & {sender?: Child}} options
+   */
+  constructor(schema, options) {
+    this.#schema = schema;
+    this.#options = options;
+  }
+
+  /**
+   * @param {string} name of a record with a label
+   * @param {any} value
+   * @param {Child} [sender]
+   * @returns {Child}
+   */
+  record(name, value, sender = this.#options.sender) {
+    if (++this.#sentences > MAX_NESTED_SENTENCES) {
+      return '…';
+    }
+    return fillIn(label(this.#schema, name) ?? '', (path) => this.field(name, value, path.split('.'), sender));
+  }
+
+  /**
+   * @param {string} record its name
+   * @param {any} owner its value
+   * @param {string[]} path into it
+   * @param {Child} [sender]
+   * @returns {Child}
+   */
+  field(record, owner, [name, ...rest], sender) {
+    const type = fieldsOf(this.#schema, record)?.find((field) => field.name === name);
+    if (!type) {
+      return name === 'sender' ? (sender ?? t('value.sender')) : ABSENT;
+    }
+    const value = Object.hasOwn(owner, name) ? owner[name] : null;
+    if (value == null) {
+      return ABSENT;
+    }
+    const nested = recordNameOf(type, value);
+    if (rest.length > 0) {
+      return this.field(nested, value, rest, sender);
+    } else if (nested.startsWith('Signed<')) {
+      return this.field(nested, value, ['statement'], accountLink(value.signer, this.#options));
+    } else if (fieldsOf(this.#schema, nested) && label(this.#schema, nested)) {
+      return this.record(nested, value, sender);
+    }
+    const word = typeof value === 'boolean' ? `${name}.${value}` : typeof value === 'string' && `${nested}.${value}`;
+    const { whole } = this.#options;
+    return (word && label(this.#schema, word)) || show(this.#schema, inRecord(type, owner), value, { whole });
+  }
 }
 
 /**
@@ -215,26 +216,17 @@ function fieldAt(record, path) {
  * @param {ShowOptions & {sender?: string}} [options] a label may name the `sender`
  * @returns {Child}
  */
-export function sentence(record, { sender, whole } = {}) {
-  const { contract, name, value } = record;
+export function sentence({ contract, name, value }, { sender, whole } = {}) {
   const schema = shownSchema(contract);
-  /** @param {string} path */
-  const showField = (path) => {
-    const field = fieldAt(record, path);
-    if (field.type) {
-      return show(schema, field.type, field.value, { whole });
-    }
-    return path === 'sender' && sender ? accountLink(sender, { whole }) : `{${path}}`;
-  };
-  const template = value && label(schema, name);
-  if (template) {
-    return fillIn(template, showField);
+  const telling = new Telling(schema, { whole, sender: sender && accountLink(sender, { whole }) });
+  if (value && label(schema, name)) {
+    return telling.record(name, value);
   }
   const fieldNames = schema && value ? Object.keys(value) : [];
   const clauses = fieldNames
     .filter((field) => typeof value[field] !== 'object')
     .slice(0, MAX_FIELDS_IN_A_SENTENCE)
-    .map((field) => [`, ${title(schema, `${name}.${field}`).toLowerCase()} `, showField(field)]);
+    .map((field) => [`, ${title(schema, `${name}.${field}`).toLowerCase()} `, telling.field(name, value, [field])]);
   return [title(schema, name || contract), clauses, '.'];
 }
 
@@ -258,6 +250,23 @@ function request(call, parts = []) {
 }
 
 /**
+ * The signer of a transaction is not the sender of the calls that a proposal, an order or the keeper makes.
+ * @param {ContractRecord} event
+ * @param {Pick<Receipt, 'call' | 'events'>} receipt
+ * @param {string} signer
+ * @returns {string}
+ */
+function senderOf(event, { call, events }, signer) {
+  if (call.contract === 'batch' && call.name === 'RunDue') {
+    return session.keeperAccount;
+  } else if (call.contract === event.contract) {
+    return signer;
+  }
+  const office = stepEvent('StepDone', events)?.value?.office;
+  return call.contract === 'governance' ? session.governorsAccount : (office ?? signer);
+}
+
+/**
  * What a transaction did: its labelled events, or else its call.
  * @param {string} status
  * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart'>} receipt
@@ -271,13 +280,9 @@ export function story(status, { sender, call, events, revert, parts, revertedPar
     const failure = status !== 'SUCCEEDED' && [' ', statusBadge('bad', status), ' ', reason];
     return [phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) }), failure];
   }
-  const sentences = labelled.slice(0, MAX_EVENTS_IN_A_STORY).map((event) => {
-    const isOfProposal = call.contract === 'governance' && event.contract !== call.contract;
-    const office = stepEvent('StepDone', events)?.value?.office;
-    const caller = isOfProposal ? session.governorsAccount : (office ?? sender);
-    const isDue = call.contract === 'batch' && call.name === 'RunDue'; // its signer is not the sender of what it runs
-    return [sentence(event, { sender: isDue ? session.keeperAccount : caller }), ' '];
-  });
+  const sentences = labelled
+    .slice(0, MAX_EVENTS_IN_A_STORY)
+    .map((event) => [sentence(event, { sender: senderOf(event, { call, events }, sender) }), ' ']);
   return [sentences, labelled.length > MAX_EVENTS_IN_A_STORY && '…'];
 }
 

@@ -1,10 +1,12 @@
 // One account: its keys, roles and balances, and the events in which it can occur.
+import { accountName, lookUpNames } from '../account-names.js';
 import { live } from '../actions.js';
 import { columnsOf } from '../columns.js';
 import { card, commas, el, facts, lines, link } from '../elements.js';
+import { title } from '../labels.js';
 import { isGovernor, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { show, title } from '../values.js';
+import { show } from '../values.js';
 
 /** @import { Schema } from '../../../tallystick.js' */
 /** @import { Child } from '../elements.js' */
@@ -16,6 +18,7 @@ async function identityCard(id) {
   const { keys: record, organisation } = await read(`accounts/${id}`);
   const identity = facts(
     [t('common.id'), el('code', id)],
+    [t('account.knownAs'), session.names.has(id) ? null : accountName(id)],
     [t('common.organisation'), organisation || null],
     [t('account.governor'), isGovernor(id) ? t('common.yes') : null],
     [t('account.keys'), record ? lines(record.keys.map((key) => el('code', key))) : t('account.firstKey')],
@@ -61,14 +64,13 @@ async function rowsCard(id, { heading, contract, table, line }) {
  * @param {string} id
  */
 function eventLinks(schema, id) {
-  return schema.events.flatMap((event) =>
-    columnsOf(schema, event)
-      .filter((column) => column.type.type === 'account')
-      .map((column) => {
-        const path = `contracts/${schema.contract}/${event}?where=${column.path}:eq:${id}`;
-        return link(path, `${title(schema, event)} (${column.name.toLowerCase()})`);
-      }),
-  );
+  return schema.events.flatMap((event) => {
+    const columns = columnsOf(schema, event).filter((column) => column.type.type === 'account');
+    return columns.map((column) => {
+      const path = `contracts/${schema.contract}/${event}?where=${column.path}:eq:${id}`;
+      return link(path, title(schema, event), columns.length > 1 && ` (${column.name.toLowerCase()})`);
+    });
+  });
 }
 
 /** @param {string} id */
@@ -86,6 +88,7 @@ function eventsCard(id) {
  * @returns {Promise<Screen>}
  */
 export async function accountScreen(_parameters, id) {
+  await lookUpNames([id]);
   const content = [
     await identityCard(id),
     await rowsCard(id, { heading: t('account.roles'), contract: 'access', table: 'holders', line: roleLine }),

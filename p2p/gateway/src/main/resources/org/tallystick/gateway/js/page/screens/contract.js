@@ -2,9 +2,9 @@
 import { live } from '../actions.js';
 import { card, disclosure, el, lines, link, note } from '../elements.js';
 import { callForm, queryForm } from '../forms.js';
+import { title } from '../labels.js';
 import { reconnect, session, shownSchema } from '../session.js';
 import { t } from '../texts.js';
-import { title } from '../values.js';
 import { versionsCard } from '../versions.js';
 import { contractSummary, isBuiltIn } from './contracts.js';
 

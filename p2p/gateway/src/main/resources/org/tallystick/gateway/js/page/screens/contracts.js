@@ -2,9 +2,9 @@
 import { live } from '../actions.js';
 import { badge, card, el, link, short } from '../elements.js';
 import { time } from '../formats.js';
+import { title } from '../labels.js';
 import { isGovernor, session, shownSchema } from '../session.js';
 import { findText, phrase, t } from '../texts.js';
-import { title } from '../values.js';
 import { readVersions, versionsUnderWay } from '../versions.js';
 
 /** @import { LedgerError } from '../../../tallystick.js' */
@@ -39,7 +39,7 @@ async function stopSentence(contract, call) {
       throw error;
     }
     const stop = {
-      call: title(null, call) || t('contracts.allCalls'),
+      call: title(shownSchema(contract), call) || t('contracts.allCalls'),
       time: time(revert.value.until),
       reason: el('bdi', revert.value.reason),
     };

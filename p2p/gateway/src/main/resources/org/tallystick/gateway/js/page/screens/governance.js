@@ -1,6 +1,7 @@
 // The governors and their open proposals, on which a governor can vote.
 import { LedgerError, decodeCall, fromHex } from '../../../tallystick.js';
 import { language } from '../../../words.js';
+import { accountLink } from '../account-names.js';
 import { actionButton, live, output, refresh, secondaryButton } from '../actions.js';
 import { card, disclosure, el, facts, lines, link, note } from '../elements.js';
 import { duration, number, time } from '../formats.js';
@@ -9,7 +10,7 @@ import { isSameJson } from '../proofs.js';
 import { proposedRelease } from '../releases.js';
 import { isGovernor, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { ABSENT, accountLink, accountLinks, fields, sentence } from '../values.js';
+import { ABSENT, accountLinks, fields, sentence } from '../values.js';
 
 /** @import { ContractRecord } from '../../../tallystick.js' */
 /** @import { Child } from '../elements.js' */

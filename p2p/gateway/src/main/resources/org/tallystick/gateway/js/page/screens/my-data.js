@@ -1,10 +1,12 @@
 // The personal data that is kept about the reader's account, and who has read it.
+import { accountLink } from '../account-names.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
 import { badge, card, el, facts, lines, link, note, short } from '../elements.js';
 import { time } from '../formats.js';
+import { title } from '../labels.js';
 import { session } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { ABSENT, accountLink, title } from '../values.js';
+import { ABSENT } from '../values.js';
 import { organisationsOf, receiptButton } from './privacy.js';
 
 /** @import { Child } from '../elements.js' */
@@ -82,14 +84,26 @@ async function downloadFile(commitment, field) {
   download(`${field}.${format?.extension ?? 'bin'}`, new Blob(pieces));
 }
 
-/** @param {string} commitment */
-async function contentNote(commitment) {
+/**
+ * The schema that has the words for a personal record.
+ * @param {string} kind
+ */
+function schemaOf(kind) {
+  return [...session.client.contracts.values()].find(({ personal }) => personal?.some(({ name }) => name === kind));
+}
+
+/**
+ * @param {string} commitment
+ * @param {string} kind
+ */
+async function contentNote(commitment, kind) {
+  const schema = schemaOf(kind);
   /** @type {{fields: {name: string, json: string}[], blobs: string[]}} */
   const { fields, blobs } = await session.client.get(`/v1/attachments/${commitment}`);
   const result = output();
-  const values = fields.map(({ name, json }) => [title(null, name), showJson(JSON.parse(json))]);
+  const values = fields.map(({ name, json }) => [title(schema, `${kind}.${name}`), showJson(JSON.parse(json))]);
   const files = blobs.map((name) => [
-    title(null, name),
+    title(schema, `${kind}.${name}`),
     secondaryButton(t('myData.download'), result, () => downloadFile(commitment, name)),
   ]);
   return note('good', facts(...values, ...files), result);
@@ -149,8 +163,8 @@ function holdingCard(holding) {
   const result = output();
   const button = entry.erasure
     ? receiptButton(entry.erasure, result)
-    : actionButton(t('myData.showContent'), result, () => contentNote(entry.commitment));
-  const heading = [title(null, entry.terms.kind), ' ', state && badge('warn', state)];
+    : actionButton(t('myData.showContent'), result, () => contentNote(entry.commitment, entry.terms.kind));
+  const heading = [title(schemaOf(entry.terms.kind), entry.terms.kind), ' ', state && badge('warn', state)];
   return card(heading, terms, readingList(holding), el('p', button), result);
 }
 

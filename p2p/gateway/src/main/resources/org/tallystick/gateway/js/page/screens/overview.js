@@ -1,10 +1,11 @@
-// The first screen: whether the ledger works, who takes part, and what has just happened.
+// The first screen: whether the ledger works, how it is used, who takes part, and what has just happened.
 import { live } from '../actions.js';
 import { card, el, lines } from '../elements.js';
 import { healthNote, presenceBadge, quorumSentence } from '../health.js';
 import { read, session } from '../session.js';
 import { t } from '../texts.js';
 import { accountLinks, stories } from '../values.js';
+import { overviewCharts } from './overview-charts.js';
 
 /** @import { Screen } from '../router.js' */
 
@@ -29,5 +30,6 @@ export async function overviewScreen() {
   const health = await live(async () => healthNote(session.status));
   const membersCard = card(t('overview.members'), await live(members));
   const recentCard = card(t('overview.recent'), await live(recentTransactions));
-  return { title: t('overview.title'), content: [health, el('div.columns', membersCard, recentCard)] };
+  const charts = await overviewCharts();
+  return { title: t('overview.title'), content: [health, charts, el('div.columns', membersCard, recentCard)] };
 }

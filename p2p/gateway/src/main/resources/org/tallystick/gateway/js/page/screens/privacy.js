@@ -4,9 +4,9 @@ import { actionButton, download, live, output, problem, refresh, secondaryButton
 import { badge, card, commas, el, facts, lines, link } from '../elements.js';
 import { number, time } from '../formats.js';
 import { send } from '../forms.js';
+import { label } from '../labels.js';
 import { session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { title } from '../values.js';
 
 /** @import { AddressParameters, Screen } from '../router.js' */
 
@@ -119,7 +119,7 @@ function callOffButton(order, result) {
  * @param {HTMLElement} result
  */
 function orderLine({ order, words: confirmations }, result) {
-  const cause = title(shownSchema('attachments'), `ErasureCause.${order.cause}`);
+  const cause = label(shownSchema('attachments'), `ErasureCause.${order.cause}`);
   const origin = el(
     'small',
     phrase('erasure.orderedBy', { time: time(order.at), cause, count: order.commitments.length }),

@@ -1,13 +1,14 @@
 // The rows of a table, or the events of one kind: filtered, sorted and in pages.
 import { live, output, secondaryButton } from '../actions.js';
-import { cellOf, columnsOf } from '../columns.js';
+import { cellOf, columnsOf, typeIn } from '../columns.js';
 import { choice, control, dependentControl } from '../controls.js';
 import { card, el, facts, link, table } from '../elements.js';
 import { number } from '../formats.js';
+import { title } from '../labels.js';
 import { provenNote } from '../proofs.js';
 import { read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { detailsLink, show, title } from '../values.js';
+import { detailsLink, show } from '../values.js';
 
 /** @import { Schema } from '../../../tallystick.js' */
 /** @import { RowPage } from '../../client/client.js' */
@@ -127,10 +128,10 @@ function rowsTable(listing, rows) {
   const stateTable = schema.tables.find((candidate) => candidate.name === name);
   const headings = columns.map((column) => sortingLink(listing, column));
   const cells = rows.map((row) => [
-    ...columns.map((column) => show(schema, column.type, cellOf(row, column))),
+    ...columns.map((column) => show(schema, typeIn(row, column), cellOf(row, column))),
     stateTable ? proofButton(listing, stateTable, row.key) : detailsLink(row.transaction),
   ]);
-  return table(name, [...headings, t(stateTable ? 'proof.title' : 'common.transaction')], cells);
+  return table(title(schema, name), [...headings, t(stateTable ? 'proof.title' : 'common.transaction')], cells);
 }
 
 /** @param {Listing} listing */

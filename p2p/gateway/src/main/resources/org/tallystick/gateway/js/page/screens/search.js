@@ -1,8 +1,8 @@
 // Finds what a number, an id or a name stands for, and goes to its screen.
+import { accountLink } from '../account-names.js';
 import { card, el } from '../elements.js';
 import { lookUpAsset, read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { accountLink } from '../values.js';
 
 /** @import { LedgerError } from '../../../tallystick.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */

@@ -1,11 +1,13 @@
 // One transaction: what it did, its proof, and all fields of its call and events.
 import { stepEvent } from '../../client/orders.js';
+import { accountLink } from '../account-names.js';
 import { card, disclosure, el, facts, lines, link } from '../elements.js';
 import { blockLink, time } from '../formats.js';
+import { title } from '../labels.js';
 import { proofCard } from '../proofs.js';
 import { read, session, shownSchema } from '../session.js';
 import { phrase, t } from '../texts.js';
-import { accountLink, fields, show, statusBadge, story, title } from '../values.js';
+import { fields, show, statusBadge, story } from '../values.js';
 
 /** @import { FinalTransaction, Receipt } from '../../../tallystick.js' */
 /** @import { AddressParameters, Screen } from '../router.js' */
@@ -66,7 +68,7 @@ function transactionProofCard({ id, status, receipt }) {
 function partsCard({ parts, revertedPart }) {
   const items = parts?.map((part, place) => {
     const { contract, name } = part.call;
-    const heading = el('strong', phrase('transaction.part', { number: place + 1, name: title(null, name) }));
+    const heading = el('strong', phrase('transaction.part', { number: place + 1, name: title(shownSchema(contract), name) }));
     const outcome = place === revertedPart && [' ', statusBadge('bad', 'REVERTED')];
     const answer = answerOf(part);
     return [
@@ -94,10 +96,11 @@ async function withFailedStep(receipt) {
 
 /** @param {Receipt} receipt */
 function detailsCard({ call, events }) {
+  const titleOf = (/** @type {Receipt['call']} */ record) => title(shownSchema(record.contract), record.name);
   return card(
     t('common.details'),
-    disclosure(phrase('transaction.call', { name: title(null, call.name) }), fields(call)),
-    events.map((event) => disclosure(phrase('transaction.event', { name: title(null, event.name) }), fields(event))),
+    disclosure(phrase('transaction.call', { name: titleOf(call) }), fields(call)),
+    events.map((event) => disclosure(phrase('transaction.event', { name: titleOf(event) }), fields(event))),
   );
 }
 

@@ -1,0 +1,140 @@
+// The words and units that a contract's schema has for its records, fields and numbers.
+import { language } from '../../words.js';
+import { findText } from './texts.js';
+
+/** @import { Field, Schema, ValueType } from '../../tallystick.js' */
+
+/** @typedef {Schema | null | undefined} OptionalSchema built-in types need none */
+
+/** Such as `terms.measure: MONEY=EUR/100, USES=uses`. */
+const DEPENDENT_UNIT = /^([\w.]+): (\w+=.+)$/;
+
+/** The library adds these to every contract, so they cannot declare a unit. */
+const REASONS_OF_AMOUNTS = ['AmountBelowZero', 'AmountTooLarge'];
+
+/**
+ * @param {OptionalSchema} schema
+ * @param {string} path such as `Record`, `Record.field` or `field`
+ * @returns {string | undefined} in the reader's language, or else in English
+ */
+export function label(schema, path) {
+  return labelIn(schema, language, path) ?? labelIn(schema, 'en', path);
+}
+
+/**
+ * @param {OptionalSchema} schema
+ * @param {string} wanted a language
+ * @param {string} path
+ * @returns {string | undefined}
+ */
+function labelIn(schema, wanted, path) {
+  const texts = schema?.labels[wanted] ?? {};
+  const withoutArguments = path.replace(/<.*>/, '');
+  return Object.hasOwn(texts, withoutArguments) ? texts[withoutArguments] : undefined;
+}
+
+/**
+ * A record, field, table or value of an enum for people: its word, or else its name in separate words.
+ * @param {OptionalSchema} schema
+ * @param {string} path a name, `Record.field` or `Enum.NAME`
+ * @returns {string}
+ */
+export function title(schema, path) {
+  const name = path.slice(path.lastIndexOf('.') + 1);
+  const word = name.charAt(0).toLowerCase() + name.slice(1);
+  const isQuery = schema?.queries.some((query) => query.name === path);
+  /** @param {string} wanted */
+  const findIn = (wanted) => {
+    const own = labelIn(schema, wanted, path);
+    const isTitle = path.includes('.') || (isQuery && !own?.includes('{')); // other records have sentences
+    return (isTitle ? own : undefined) ?? labelIn(schema, wanted, word);
+  };
+  const words =
+    findIn(language) ??
+    findText(`name.${name}`) ??
+    findIn('en') ??
+    name.replace(/([a-z\d])([A-Z])|_/g, '$1 $2').toLowerCase();
+  return words.charAt(0).toUpperCase() + words.slice(1);
+}
+
+/**
+ * The type of what an `optional` or a `list` holds. Unit and publicity are declared on the container.
+ * @param {ValueType} type
+ * @returns {ValueType}
+ */
+export function contentType({ of, unit, published }) {
+  return { unit, published, ...of };
+}
+
+/**
+ * @param {OptionalSchema} schema
+ * @param {string} name
+ * @returns {Field[] | undefined} undefined unless the name is that of a record
+ */
+export function fieldsOf(schema, name) {
+  const definition = schema?.types[name];
+  return typeof definition?.[0] === 'string' ? undefined : /** @type {Field[] | undefined} */ (definition);
+}
+
+/**
+ * The path of the enum on which the unit of a field depends, if it does.
+ * @param {ValueType} type
+ * @returns {string[] | undefined}
+ */
+export function unitPath({ unit }) {
+  return DEPENDENT_UNIT.exec(unit ?? '')?.[1].split('.');
+}
+
+/**
+ * The number of a record that is only a number with the enum that decides its unit.
+ * @param {OptionalSchema} schema
+ * @param {string} record
+ * @returns {Field | undefined}
+ */
+export function quantityField(schema, record) {
+  const fields = fieldsOf(schema, record);
+  return fields?.length === 2 ? fields.find((field) => unitPath(field)?.length === 1) : undefined;
+}
+
+/**
+ * A field with the unit that holds in a record; without any if the record does not tell.
+ * @template {ValueType} T
+ * @param {T} type
+ * @param {any} owner the value of the record that has the field
+ * @returns {T}
+ */
+export function inRecord(type, owner) {
+  const path = unitPath(type);
+  if (!path) {
+    return type;
+  }
+  const prefix = `${path.reduce((value, step) => value?.[step], owner)}=`;
+  const pairs = DEPENDENT_UNIT.exec(type.unit ?? '')?.[2].split(', ');
+  return { ...type, unit: pairs?.find((pair) => pair.startsWith(prefix))?.slice(prefix.length) ?? '' };
+}
+
+/**
+ * The unit that all amounts of a contract declare, if they agree.
+ * @param {OptionalSchema} schema
+ */
+function sharedUnit(schema) {
+  /** @type {(type: ValueType) => boolean} */
+  const isAmount = ({ type, of }) => type === 'amount' || (of?.type !== undefined && isAmount(of));
+  const records = Object.keys(schema?.types ?? {}).filter((name) => !REASONS_OF_AMOUNTS.includes(name));
+  const amounts = records.flatMap((name) => fieldsOf(schema, name) ?? []).filter(isAmount);
+  const units = new Set(amounts.map(({ unit }) => unit));
+  return units.size === 1 ? [...units][0] : undefined;
+}
+
+/**
+ * A number's type with the unit to show, in the reader's language.
+ * @template {ValueType} T
+ * @param {OptionalSchema} schema
+ * @param {T} type an amount without a unit takes the one that all amounts of the contract share
+ * @returns {T}
+ */
+export function withShownUnit(schema, type) {
+  const declared = type.unit ?? (type.type === 'amount' ? sharedUnit(schema) : undefined);
+  const { unit } = inRecord({ type: type.type, unit: declared }, undefined);
+  return { ...type, unit: unit?.replace(/^[a-z]\w*/, (name) => label(schema, name) ?? name) || undefined };
+}
