@@ -105,7 +105,7 @@ class WordsPageIT extends InBrowser {
         Path key = Files.writeString(directory.resolve("key.pem"), CLERK.toPem(SecretAccess.granted()));
         try (Ledger ledger = Town.node(
                         directory,
-                        genesis -> genesis.contract(MembersContract.ID, 1).contract(ApprovalsContract.ID, 1),
+                        genesis -> genesis.closedNetwork().contract(ApprovalsContract.ID, 1),
                         new Sales())
                 .service(lists)
                 .service(gateway)

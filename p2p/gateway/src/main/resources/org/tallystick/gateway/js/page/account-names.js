@@ -175,7 +175,7 @@ export async function lookUpNames(ids) {
 
 /** Looks up the accounts that the screen shows, and writes their names into it. */
 export async function nameAccountsOnScreen() {
-  if (isLookingUp) {
+  if (isLookingUp || !session.status) {
     return;
   }
   const anchors = () => /** @type {HTMLElement[]} */ ([...document.querySelectorAll('a[data-account]')]);

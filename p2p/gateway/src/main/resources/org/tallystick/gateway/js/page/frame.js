@@ -73,7 +73,7 @@ function navigation() {
     link('nodes', t('nodes.title')),
     shownSchema('attachments') && [link('data', t('privacy.title')), link('me', t('myData.title'))],
     link('key', t('key.title')),
-    session.status.hasApplication && el('a', { href: 'app/' }, t('frame.application')),
+    session.status?.hasApplication && el('a', { href: 'app/' }, t('frame.application')),
   );
 }
 
