@@ -12,7 +12,10 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +43,7 @@ import org.tallystick.projection.Town;
 class WordsPageIT extends InBrowser {
     private static final PrivateKey CLERK = Town.key(20);
     private static final AccountId SHOP = Town.id(Town.key(21));
-    private static final AccountId STAFF = Town.id(Town.key(22));
+    private static final PrivateKey STAFF = Town.key(22);
     private static final ApprovalsContract.Office OFFICE = new ApprovalsContract.Office("officer", "pass");
 
     /** Sales in money or in visits. */
@@ -114,7 +117,7 @@ class WordsPageIT extends InBrowser {
             await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
 
             Page dutch = signIn(visitor("nl", 360, gateway.uri() + "#/key"), key);
-            see(dutch, "Municipality: clerk");
+            see(dutch, "Town hall: clerk");
             see(dutch, "betaalde €\u00a0300,00 bij Foundation " + SHOP.toString().substring(0, 8));
             see(dutch, "betaalde 2 keer bij");
             see(dutch, "Bureau (officer, pass)");
@@ -124,8 +127,8 @@ class WordsPageIT extends InBrowser {
             inspect(dutch, "words-nl-approvals");
 
             Page page = signIn(visitor("en", 1_200, gateway.uri() + "#/key"), key);
-            see(page, "Transactions: 5. Latest blocks counted: 5.");
-            see(page, "sent through this node since it started (5)");
+            see(page, "Transactions: 6. Latest blocks counted: 6.");
+            see(page, "sent through this node since it started (6)");
             see(page, "Office (officer, pass)");
             assertThat(page.getByText("To the application").getAttribute("href"))
                     .isEqualTo("app/");
@@ -138,18 +141,23 @@ class WordsPageIT extends InBrowser {
     private static void work(Ledger ledger) {
         Town.decide(
                 ledger,
-                new MembersContract.AdmitAccount("Municipality", Town.id(CLERK)),
-                new MembersContract.AdmitAccount("Municipality", OFFICE.account()),
+                new MembersContract.AdmitAccount("Town hall", Town.id(CLERK)),
+                new MembersContract.AdmitAccount("Town hall", OFFICE.account()),
                 grant("clerk"),
-                grant("registrar"));
-        ledger.account(CLERK)
-                .call(new ApprovalsContract.Enrol("pass", STAFF, Hash.ZERO))
-                .join()
-                .resultOrThrow();
-        Map.of(Sales.Measure.MONEY, 30_000, Sales.Measure.USES, 2).forEach((measure, units) -> ledger.account(CLERK)
-                .call(new Sales.Sell(SHOP, new Sales.Quantity(measure, Amount.of(units))))
-                .join()
-                .resultOrThrow());
+                grant("registrar"),
+                new AccessContract.GrantToGuest(
+                        new AccessContract.Holder("officer", Town.id(STAFF), "pass"), AccessContract.Terms.UNLIMITED));
+        Instant end = ledger.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);
+        var order = new ApprovalsContract.PrepareOrder(OFFICE, "payout", Hash.ZERO, 1, end, 1, end, Optional.empty());
+        send(ledger, new ApprovalsContract.Enrol("pass", Town.id(STAFF), Hash.ZERO));
+        send(ledger, new ApprovalsContract.Prepare(
+                new ApprovalsContract().codec().sign(ledger.chainId(), order, Town.id(STAFF), STAFF)));
+        send(ledger, new Sales.Sell(SHOP, new Sales.Quantity(Sales.Measure.USES, Amount.of(2))));
+        send(ledger, new Sales.Sell(SHOP, new Sales.Quantity(Sales.Measure.MONEY, Amount.of(30_000))));
+    }
+
+    private static void send(Ledger ledger, Call<?> call) {
+        ledger.account(CLERK).call(call).join().resultOrThrow();
     }
 
     private static Call<?> grant(String role) {

@@ -160,12 +160,12 @@ function tooltip(chart, column, width) {
 
 /** @param {string[]} labels */
 function columnLabels(labels) {
-  const shown = labelledColumns(labels.length, MAX_LABELS).map((column) => {
-    const label = el('span', labels[column]);
-    label.style.left = `${(100 * (column + 0.5)) / labels.length}%`;
-    return label;
+  const shown = labelledColumns(labels.length, MAX_LABELS);
+  const cells = labels.map((label, column) => {
+    const isMinor = shown.length > MAX_LABELS / 2 && shown.indexOf(column) % 2 === 1; // left out where it is narrow
+    return el(isMinor ? 'span.minor' : 'span', shown.includes(column) && label);
   });
-  return el(shown.length > MAX_LABELS / 2 ? 'div.labels.many' : 'div.labels', { 'aria-hidden': 'true' }, shown);
+  return el('div.labels', { 'aria-hidden': 'true' }, cells);
 }
 
 /** @param {Chart} chart */
