@@ -70,6 +70,7 @@ abstract class InBrowser {
         page.screenshot(new Page.ScreenshotOptions()
                 .setFullPage(true)
                 .setPath(Path.of("target", "screenshots", name + ".png")));
+        // To preload an imported style sheet, axe would put it into the page, which the content policy forbids.
         Object found = page.evaluate("""
             async () => (await axe.run({preload: false, resultTypes: ['violations']})).violations.map(one => `${one.id} ${one.nodes[0].html}`)
               .concat(document.documentElement.scrollWidth > innerWidth ? 'too wide' : [])
