@@ -107,9 +107,7 @@ class WordsPageIT extends InBrowser {
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("").application(new Shops());
         Path key = Files.writeString(directory.resolve("key.pem"), CLERK.toPem(SecretAccess.granted()));
         try (Ledger ledger = Town.node(
-                        directory,
-                        genesis -> genesis.closedNetwork().contract(ApprovalsContract.ID, 1),
-                        new Sales())
+                        directory, genesis -> genesis.closedNetwork().contract(ApprovalsContract.ID, 1), new Sales())
                 .service(lists)
                 .service(gateway)
                 .open()) {
@@ -118,7 +116,9 @@ class WordsPageIT extends InBrowser {
 
             Page dutch = signIn(visitor("nl", 360, gateway.uri() + "#/key"), key);
             see(dutch, "Town hall: clerk");
-            see(dutch, "betaalde €\u00a0300,00 bij Foundation " + SHOP.toString().substring(0, 8));
+            see(
+                    dutch,
+                    "betaalde €\u00a0300,00 bij Foundation " + SHOP.toString().substring(0, 8));
             see(dutch, "betaalde 2 keer bij");
             see(dutch, "Bureau (officer, pass)");
             see(dutch, "Medewerker 00000000 (pass)");
@@ -150,8 +150,10 @@ class WordsPageIT extends InBrowser {
         Instant end = ledger.now().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);
         var order = new ApprovalsContract.PrepareOrder(OFFICE, "payout", Hash.ZERO, 1, end, 1, end, Optional.empty());
         send(ledger, new ApprovalsContract.Enrol("pass", Town.id(STAFF), Hash.ZERO));
-        send(ledger, new ApprovalsContract.Prepare(
-                new ApprovalsContract().codec().sign(ledger.chainId(), order, Town.id(STAFF), STAFF)));
+        send(
+                ledger,
+                new ApprovalsContract.Prepare(
+                        new ApprovalsContract().codec().sign(ledger.chainId(), order, Town.id(STAFF), STAFF)));
         send(ledger, new Sales.Sell(SHOP, new Sales.Quantity(Sales.Measure.USES, Amount.of(2))));
         send(ledger, new Sales.Sell(SHOP, new Sales.Quantity(Sales.Measure.MONEY, Amount.of(30_000))));
     }

@@ -107,7 +107,9 @@ public final class NodeRoutes {
                 governors(),
                 metrics.quotas().stream().map(NodeRoutes::quotaEntry).toList(),
                 metrics.projection().map(Projection.Lag::blocks),
-                new Finality(metrics.finality().counts(), Math.round(metrics.finality().seconds() * 1_000)),
+                new Finality(
+                        metrics.finality().counts(),
+                        Math.round(metrics.finality().seconds() * 1_000)),
                 hasApplication);
     }
 

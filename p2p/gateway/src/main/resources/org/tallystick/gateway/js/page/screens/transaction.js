@@ -68,7 +68,10 @@ function transactionProofCard({ id, status, receipt }) {
 function partsCard({ parts, revertedPart }) {
   const items = parts?.map((part, place) => {
     const { contract, name } = part.call;
-    const heading = el('strong', phrase('transaction.part', { number: place + 1, name: title(shownSchema(contract), name) }));
+    const heading = el(
+      'strong',
+      phrase('transaction.part', { number: place + 1, name: title(shownSchema(contract), name) }),
+    );
     const outcome = place === revertedPart && [' ', statusBadge('bad', 'REVERTED')];
     const answer = answerOf(part);
     return [
