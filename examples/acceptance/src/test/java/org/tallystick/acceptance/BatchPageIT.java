@@ -56,11 +56,11 @@ class BatchPageIT extends InBrowser {
             inspect(page, "batch");
 
             go(page, "contracts/access");
-            page.click("summary:text-is('Grant')");
+            page.click("summary:text-is('Grant a role')");
             Locator form = page.locator("details[open]");
             form.getByLabel("Role").fill("payer");
             form.getByLabel("Account").fill(Town.id(Town.FAMILY).toString());
-            form.getByLabel("Up to").fill("no limit");
+            form.getByLabel("Limit").fill("no limit");
             see(page, "maximum: no limit");
             page.context().close();
         }

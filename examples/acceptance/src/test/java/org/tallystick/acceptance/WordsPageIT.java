@@ -127,7 +127,7 @@ class WordsPageIT extends InBrowser {
             inspect(dutch, "words-nl-approvals");
 
             Page page = signIn(visitor("en", 1_200, gateway.uri() + "#/key"), key);
-            see(page, "Transactions since block 1: 6.");
+            see(page, "Transactions: 6, counted from block 1.");
             see(page, "sent through this node since it started (6)");
             see(page, "Office (officer, pass)");
             assertThat(page.getByText("To the application").getAttribute("href"))

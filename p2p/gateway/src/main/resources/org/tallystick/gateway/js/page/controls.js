@@ -366,8 +366,10 @@ export function control(schema, type, name = '') {
   switch (type.type) {
     case 'long':
     case 'int':
-    case 'amount':
-      return numberField(withShownUnit(schema, type), name);
+    case 'amount': {
+      const inParts = unitPath(type) && { ...type, unit: t('form.smallestParts') }; // its unit is not known here
+      return numberField(inParts ?? withShownUnit(schema, type), name);
+    }
     case 'boolean':
       return checkbox(name);
     case 'text':

@@ -161,6 +161,7 @@ export const EN = {
   'recovery.accepted': 'Accepted in this browser. Try again now.',
 
   // Forms for calls and queries
+  'form.smallestParts': 'in the smallest parts, such as cents',
   'form.send': 'Sign and send',
   'form.ask': 'Ask',
   'form.propose': 'Propose to the governors',
@@ -197,7 +198,7 @@ export const EN = {
 
   'activity.title': 'Activity',
   'activity.none': 'The latest blocks have no transactions.',
-  'activity.summary': 'Transactions since block {first}: {count}. Each bar is {period}.',
+  'activity.summary': 'Transactions: {count}, counted from block {first}. Each bar is {period}.',
 
   'finality.title': 'Time until final',
   'finality.none': 'No transaction was sent through this node since it started.',

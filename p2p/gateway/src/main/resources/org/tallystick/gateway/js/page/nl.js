@@ -169,6 +169,7 @@ export const NL = {
   'recovery.accepted': 'Aanvaard in deze browser. Probeer het nu opnieuw.',
 
   // Forms for calls and queries
+  'form.smallestParts': 'in de kleinste delen, zoals centen',
   'form.send': 'Onderteken en verstuur',
   'form.ask': 'Vraag',
   'form.propose': 'Stel voor aan de bestuurders',
@@ -205,7 +206,7 @@ export const NL = {
 
   'activity.title': 'Activiteit',
   'activity.none': 'In de laatste blokken staan geen transacties.',
-  'activity.summary': 'Transacties sinds blok {first}: {count}. Elke staaf is {period}.',
+  'activity.summary': 'Transacties: {count}, geteld vanaf blok {first}. Elke staaf is {period}.',
 
   'finality.title': 'Tijd tot definitief',
   'finality.none': 'Sinds de start is via deze node geen transactie verstuurd.',
