@@ -6,6 +6,7 @@ import org.springframework.util.StringUtils;
 import org.tallystick.crypto.KeyFileException;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.SettingException;
+import org.tallystick.signers.DeviceException;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
 
@@ -21,6 +22,8 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
         String action = null;
         if (cause instanceof KeyFileException) {
             action = "Check tallystick.passphrase-file, tallystick.keys and tallystick.account.";
+        } else if (cause instanceof DeviceException) {
+            action = "Make the device available, or correct the key's address.";
         } else if (cause instanceof TransportException) {
             String property = message.contains("gateway") ? "tallystick.gateway.listen" : "tallystick.listen";
             action = "Stop what uses the port, or change " + property + ".";

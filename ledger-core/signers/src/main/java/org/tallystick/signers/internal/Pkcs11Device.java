@@ -24,12 +24,16 @@ public final class Pkcs11Device implements Device {
     private static final int POINT_BYTES = 32;
     private static final byte DER_OCTET_STRING = 0x04;
 
+    /** A restart makes all other signers of the library log in again, so a token that stays away causes few. */
+    private static final int ATTEMPTS_PER_RESTART = 4;
+
     private final Pkcs11Uri uri;
     private final PinGuard pin;
     private final Function<Path, Cryptoki> loader;
     private SharedModule module; // null until the library is loaded
     private Session session; // null while there is none
     private long privateKey;
+    private long failedAttempts;
 
     private record Session(long handle, long generation) {}
 
@@ -71,14 +75,24 @@ public final class Pkcs11Device implements Device {
             module = SharedModule.acquire(uri.module(), loader);
         }
         try {
-            return openSession();
-        } catch (Fault | NotFound stale) {
-            module.restart();
+            PublicKey found = openSessionRestartingIfDue();
+            failedAttempts = 0;
+            return found;
+        } catch (Fault | NotFound e) {
+            failedAttempts++;
+            throw new DeviceException(e.getMessage(), e);
         }
+    }
+
+    private PublicKey openSessionRestartingIfDue() {
         try {
             return openSession();
         } catch (Fault | NotFound e) {
-            throw new DeviceException(e.getMessage(), e);
+            if (failedAttempts % ATTEMPTS_PER_RESTART != 0) {
+                throw e;
+            }
+            module.restart();
+            return openSession();
         }
     }
 
@@ -145,7 +159,7 @@ public final class Pkcs11Device implements Device {
         try {
             return module.use(library -> {
                 if (!hasSession()) {
-                    throw new DeviceException("the session has ended");
+                    openSession(); // another signer has restarted the library, and cannot again before the work is done
                 }
                 return work.apply(library);
             });

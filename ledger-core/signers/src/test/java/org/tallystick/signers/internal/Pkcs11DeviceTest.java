@@ -106,18 +106,22 @@ class Pkcs11DeviceTest {
         Device device = device();
         assertThatThrownBy(device::connect).hasMessageContaining("the token is not present");
         library.plugged = List.of(FakeCryptoki.token("t", false));
+        for (int withoutRestart = 0; withoutRestart < 3; withoutRestart++) {
+            assertThatThrownBy(device::connect).hasMessageContaining("the token is not present");
+        }
         assertThat(device.connect()).isEqualTo(library.key.publicKey());
     }
 
     @Test
-    void afterARestartAnOldHandleIsNeitherUsedNorClosed() {
+    void afterAnotherSignersRestartASessionIsReplacedAndItsOldHandleLeftAlone() {
         Device old = device();
         old.connect();
         assertThatThrownBy(device("token=absent;object=k")::connect).hasMessageContaining("Present are [t]");
         Device withTheSameHandle = device();
         withTheSameHandle.connect();
-        assertThatThrownBy(() -> old.sign(new byte[1])).hasMessageContaining("session has ended");
+        assertThat(old.sign(new byte[1])).isEqualTo(library.key.sign(new byte[1]));
         old.close();
+        assertThat(library.sessions).contains(1L).hasSize(1);
         assertThat(withTheSameHandle.sign(new byte[1])).isEqualTo(library.key.sign(new byte[1]));
     }
 
