@@ -61,7 +61,7 @@ class FourOrganisationsIT extends Terminal {
         until("a", "status", "Too few validators");
         until("b", "status", "Too few validators");
         assertThat(type("a", "call counter Add times=1").exit()).isEqualTo(Exit.NOT_READY);
-        ok("a", "recover signatures a b --without-governor e --key a/recovery.p12");
+        ok("a", "recover signatures a b --without-governor e"); // with the key of the setting recovery-key
         assertThat(type("d", "cosign signatures a b --key d/recovery.p12").exit())
                 .isEqualTo(Exit.KEYS);
         assertThat(type("b", "recover signatures b --key b/recovery.p12").exit())
