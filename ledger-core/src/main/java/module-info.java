@@ -47,6 +47,7 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to
+            org.tallystick.application,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,
@@ -58,6 +59,7 @@ module org.tallystick.core {
             org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
+            org.tallystick.application,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.p2p,
@@ -76,6 +78,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.node to
             org.tallystick.testkit;
     exports org.tallystick.internal.runtime to
+            org.tallystick.application,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,
@@ -84,6 +87,7 @@ module org.tallystick.core {
             org.tallystick.storage,
             org.tallystick.testkit;
     exports org.tallystick.internal.schema to
+            org.tallystick.application,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,

@@ -389,7 +389,7 @@ public final class ContractCodec {
     }
 
     /** What is signed: purpose, chain id, contract, name and fields of the statement, account. */
-    Bytes message(Hash ledger, Statement statement, AccountId account) {
+    public Bytes message(Hash ledger, Statement statement, AccountId account) {
         CanonicalWriter out = new CanonicalWriter(256).text(id.name());
         ValueCodec<Object> codec = statements.get(statement.getClass());
         if (codec == null) {

@@ -26,7 +26,9 @@ public enum SigningDomain {
     /** A node that holds an attachment. */
     CUSTODY("tallystick/holds"),
     /** An account that reads an attachment through a node that does not hold it. */
-    READING("tallystick/fetch");
+    READING("tallystick/fetch"),
+    /** The root of a key's derived secrets. Nothing follows, and the signature is never shown. */
+    SECRETS("tallystick/secrt");
 
     @SuppressWarnings("ImmutableEnumChecker") // never leaves this class
     private final byte[] tag;

@@ -44,7 +44,7 @@ public final class Units {
     }
 
     /** The fixed unit that holds in a record; empty if the record does not tell. */
-    static Optional<String> resolve(String unit, RecordValue owner) {
+    public static Optional<String> resolve(String unit, RecordValue owner) {
         Optional<Dependent> dependent = dependent(unit);
         if (dependent.isEmpty()) {
             return Optional.of(unit);

@@ -1,6 +1,8 @@
 package org.tallystick.gateway;
 
 import java.net.URL;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerBusyException;
@@ -30,9 +32,22 @@ public interface WebApplication {
 
     /** The application refuses an operation. The message is a constant, which the client gets as {@code reason}. */
     final class OperationRejectedException extends RuntimeException {
+        private final transient Map<String, Object> values;
+
         /** With a reason such as {@code WrongPin}. */
         public OperationRejectedException(String reason) {
+            this(reason, Map.of());
+        }
+
+        /** Also with values of plain JSON: maps, lists, texts, whole numbers and booleans. They are no part of the message. */
+        public OperationRejectedException(String reason, Map<String, Object> values) {
             super(reason);
+            this.values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+        }
+
+        /** What the client gets as {@code values}. */
+        public Map<String, Object> values() {
+            return values == null ? Map.of() : values;
         }
     }
 }

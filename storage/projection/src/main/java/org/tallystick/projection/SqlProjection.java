@@ -67,7 +67,7 @@ public final class SqlProjection implements Projection {
 
     private final DataSource source;
     private final String prefix;
-    private final List<DerivedRows.Reference> derived;
+    private volatile List<DerivedRows.Reference> derived; // fixed from the start on
     private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Ledger ledger;
@@ -141,6 +141,23 @@ public final class SqlProjection implements Projection {
                 prefix,
                 Stream.concat(derived.stream(), Stream.of(new DerivedRows.Reference(table, column)))
                         .toList());
+    }
+
+    /**
+     * As {@link #erasing}, but changes this projection, for a service that is handed it by its host.
+     *
+     * @throws IllegalStateException once it has started
+     */
+    public synchronized void alsoErase(String table, String column) {
+        if (ledger != null) {
+            throw new IllegalStateException("name the tables with derived rows before the projection starts");
+        }
+        derived = erasing(table, column).derived;
+    }
+
+    /** The beginning of the names of its tables. */
+    public String prefix() {
+        return prefix;
     }
 
     /**

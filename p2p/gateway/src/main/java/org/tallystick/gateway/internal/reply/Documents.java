@@ -29,7 +29,13 @@ public final class Documents {
     private Documents() {}
 
     /** The body of an {@link HttpProblem}. */
-    public record Problem(int status, String title, String reason, String detail, Optional<NamedRecord> revert) {}
+    public record Problem(
+            int status,
+            String title,
+            String reason,
+            String detail,
+            Optional<NamedRecord> revert,
+            Optional<Object> values) {}
 
     /** A call, event or reason: its value, or its bytes when no schema here describes them. */
     public record NamedRecord(ContractId contract, String name, Optional<Object> value, Optional<Bytes> encoded) {}

@@ -31,6 +31,7 @@ public final class HttpProblem extends RuntimeException {
     private final String reason;
     private final transient Optional<NamedRecord> revert;
     private final transient Map<String, String> headers;
+    private transient Optional<Object> values = Optional.empty(); // of an application; set before the problem is thrown
 
     /** @param reason a constant on which programs can act */
     public HttpProblem(HttpStatus status, String reason, String detail) {
@@ -114,9 +115,11 @@ public final class HttpProblem extends RuntimeException {
             return malformed(String.valueOf(fault.getMessage()));
         } else if (fault instanceof RevertedException reverted) {
             return reverted(reverted.code(), reverted.getMessage(), Optional.empty());
-        } else if (fault instanceof WebApplication.OperationRejectedException) {
-            return new HttpProblem(
+        } else if (fault instanceof WebApplication.OperationRejectedException refusal) {
+            HttpProblem problem = new HttpProblem(
                     HttpStatus.UNPROCESSABLE_CONTENT, fault.getMessage(), "the application refuses this");
+            problem.values = refusal.values().isEmpty() ? Optional.empty() : Optional.of(refusal.values());
+            return problem;
         } else if (fault instanceof LedgerAttachments.NotAHolderException) {
             return new HttpProblem(HttpStatus.CONFLICT, "NOT_A_HOLDER", fault.getMessage());
         } else if (fault instanceof LedgerBusyException) {
@@ -139,7 +142,7 @@ public final class HttpProblem extends RuntimeException {
 
     public Problem document() {
         String title = HttpResponseStatus.valueOf(status.code()).reasonPhrase();
-        return new Problem(status.code(), title, reason, getMessage(), revert);
+        return new Problem(status.code(), title, reason, getMessage(), revert, values);
     }
 
     public HttpAnswer answer() {

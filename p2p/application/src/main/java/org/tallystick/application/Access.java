@@ -1,0 +1,63 @@
+package org.tallystick.application;
+
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.tallystick.model.AccountId;
+
+/** Who may call an operation. Others are refused with {@code NotAllowed}. Immutable. */
+public final class Access {
+    /** Every key: as {@link #anyone} with 1,200 calls a minute. */
+    public static final Access ANYONE = anyone(1_200);
+
+    private final BiPredicate<Kit, AccountId> rule;
+
+    private final int perMinute;
+
+    private Access(BiPredicate<Kit, AccountId> rule, int perMinute) {
+        this.rule = rule;
+        this.perMinute = perMinute;
+    }
+
+    /**
+     * Every key, also one that was made a moment ago. So the operation has a rate limit, beyond which callers are told to try
+     * again. One key gets a tenth of it.
+     *
+     * @param perMinute calls of all keys together, from 10
+     */
+    public static Access anyone(int perMinute) {
+        if (perMinute < 10) {
+            throw new IllegalArgumentException("a rate limit is at least 10 calls a minute, not " + perMinute);
+        }
+        return new Access((kit, caller) -> false, perMinute);
+    }
+
+    /** Enrolled keys that have one of some roles now, in the scope of this node's organisation. */
+    public static Access staff(String... roles) {
+        List<String> any = List.of(roles);
+        return new Access(
+                (kit, caller) -> any.stream().anyMatch(role -> kit.hasRole(caller, role))
+                        && kit.personOf(caller).isPresent(),
+                0);
+    }
+
+    /** The callers that a rule of the application accepts. It runs on the handler's thread, and may block. */
+    public static Access of(Predicate<AccountId> rule) {
+        return new Access((kit, caller) -> rule.test(caller), 0);
+    }
+
+    /** The callers of both. Those that a rule accepts do not count towards a rate limit. */
+    public Access or(Access other) {
+        return new Access(rule.or(other.rule), Math.max(perMinute, other.perMinute));
+    }
+
+    /** Whether a rule accepts a caller, so that no rate limit applies. May block. */
+    public boolean accepts(Kit kit, AccountId caller) {
+        return rule.test(kit, caller);
+    }
+
+    /** The calls a minute that are open to all other callers together; 0 if they are refused. */
+    public int perMinute() {
+        return perMinute;
+    }
+}

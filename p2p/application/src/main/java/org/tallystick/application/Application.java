@@ -1,0 +1,106 @@
+package org.tallystick.application;
+
+import java.net.URL;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.internal.ApplicationService;
+import org.tallystick.contract.Contract;
+import org.tallystick.node.NodeApplication;
+
+/**
+ * An application on the kit: contracts, operations and pages. Extend it, and name the class in
+ * {@code META-INF/services/org.tallystick.node.NodeApplication}. {@code ledger-core/docs/reference/application-kit.md} explains it.
+ *
+ * <p>Its node needs a gateway and a projection. The kit opens the gateway's scope {@code client} to every key.
+ */
+public abstract class Application implements NodeApplication {
+    /** The option that names the organisation which runs the node. */
+    public static final String ORGANISATION = "organisation";
+
+    /** The option that names another organisation, whose dossiers, orders and journal the node shows. */
+    public static final String AUDITS = "audits";
+
+    /** The signer of the service's account. */
+    public static final String SERVICE = "service";
+
+    /**
+     * Collects the parts of an application, on the thread that starts the node. Its methods throw as those of {@link Operations}.
+     */
+    public interface Definition extends Operations {
+        /** For handlers to keep. */
+        Kit kit();
+
+        /** The node, with the application's settings and keys. */
+        Setup setup();
+
+        /** Keeps a kind of dossier. */
+        void keep(Kind<?> kind);
+
+        /** Prepares and carries out a kind of order. The holders of its roles see all orders. */
+        void order(Orders.OrderKind kind);
+
+        /** Lets the staff with these roles see all orders and the journal. */
+        void oversight(String... roles);
+
+        /** Adds public files to those of the kit, such as {@link Pages#beside}. */
+        void files(Map<String, URL> files);
+
+        /** Repeats a task on a thread of the kit while the node is in step, with a pause before each run. It may throw. */
+        void every(Duration pause, Consumer<Clerk> task);
+
+        /** Closes something when the node closes, after all handlers have ended. */
+        void onClose(AutoCloseable resource);
+    }
+
+    /** For the constructor of a subclass. */
+    protected Application() {}
+
+    /** Registers operations, kinds and pages. Called once, before the node starts. */
+    protected abstract void define(Definition application);
+
+    /** The application's contracts, beside that of the kit. */
+    protected List<Contract<?>> ownContracts() {
+        return List.of();
+    }
+
+    /** The application's settings, beside those of the kit. */
+    protected List<Option> ownOptions() {
+        return List.of();
+    }
+
+    /** The names of the application's keys, beside {@link #SERVICE}. */
+    protected List<String> ownSigners() {
+        return List.of();
+    }
+
+    @Override
+    public final List<Contract<?>> contracts() {
+        return joined(List.of(new DossierContract()), ownContracts());
+    }
+
+    @Override
+    public final List<Option> options() {
+        List<Option> ofKit = List.of(
+                new Option(ORGANISATION, "", "The name on the ledger of the organisation that runs this node"),
+                new Option(AUDITS, "", "The organisation whose orders and journal this node shows, if not its own"));
+        return joined(ofKit, ownOptions());
+    }
+
+    @Override
+    public final List<String> signers() {
+        return joined(List.of(SERVICE), ownSigners());
+    }
+
+    @Override
+    public final void configure(Setup setup) {
+        ApplicationService.install(setup, this::define);
+    }
+
+    private static <T> List<T> joined(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

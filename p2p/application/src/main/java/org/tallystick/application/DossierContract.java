@@ -1,0 +1,336 @@
+package org.tallystick.application;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.Published;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contract.Statement;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/**
+ * The kit's contract: which version of each dossier counts, the journal, and the orders that a service follows. All is kept by
+ * organisation, and has only opaque ids. Applications use it through {@link Dossiers} and {@link Clerk}.
+ *
+ * <p>Calls need the role {@link #CLERK} in the organisation's scope, unless they say otherwise. {@code DossierRules} and
+ * {@code JournalRules} have the rules. An instance keeps no state, and is safe for use by several threads.
+ */
+public final class DossierContract extends RecordContract {
+    /** The role of an organisation's service. */
+    public static final String CLERK = "clerk";
+
+    /** The role of another organisation's service that reads the listed dossiers. */
+    public static final String INSPECTOR = "inspector";
+
+    /** The purpose that the holders' logs of readings show. */
+    public static final String PURPOSE = "administration";
+
+    /** The most dossiers in a call, and the most items in an answer. */
+    public static final int MAX_BATCH = 100;
+
+    /** Who reads a dossier, and whether its versions need an order. Each shelf is a retention class. */
+    public enum Shelf {
+        /** Read by the organisation; a version counts at once. */
+        PRIVATE("private-dossiers"),
+        /** Read by the organisation; a version is a draft. */
+        PRIVATE_GUARDED("private-guarded"),
+        /** Read by inspectors too; a version counts at once. */
+        LISTED("listed-dossiers"),
+        /** Read by inspectors too; a version is a draft. */
+        LISTED_GUARDED("listed-guarded");
+
+        private final String className;
+
+        Shelf(String className) {
+            this.className = className;
+        }
+
+        /** The shelf with these properties. */
+        public static Shelf of(boolean isListed, boolean isGuarded) {
+            if (isListed) {
+                return isGuarded ? LISTED_GUARDED : LISTED;
+            }
+            return isGuarded ? PRIVATE_GUARDED : PRIVATE;
+        }
+
+        /** Whether inspectors read it. */
+        public boolean isListed() {
+            return this == LISTED || this == LISTED_GUARDED;
+        }
+
+        /** Whether only an order makes a version current. */
+        public boolean isGuarded() {
+            return this == PRIVATE_GUARDED || this == LISTED_GUARDED;
+        }
+
+        /** Its retention class at an organisation. */
+        public Deposit.DataClass dataClass(String organisation) {
+            return new Deposit.DataClass(organisation, className);
+        }
+    }
+
+    /** A version on {@link Shelf#PRIVATE}: the name of its kind, its JSON, and its file. The ledger sees none of the three. */
+    @Personal("private-dossiers")
+    public record PrivateSheet(String kind, String content, boolean hasFile, Blob file) {}
+
+    /** The same on {@link Shelf#PRIVATE_GUARDED}. */
+    @Personal("private-guarded")
+    public record PrivateDraft(String kind, String content, boolean hasFile, Blob file) {}
+
+    /** The same on {@link Shelf#LISTED}. */
+    @Personal("listed-dossiers")
+    public record ListedSheet(String kind, String content, boolean hasFile, Blob file) {}
+
+    /** The same on {@link Shelf#LISTED_GUARDED}. */
+    @Personal("listed-guarded")
+    public record ListedDraft(String kind, String content, boolean hasFile, Blob file) {}
+
+    /** An attachment for one of the shelves. Its subject is the dossier's id. */
+    public sealed interface Shelved {
+        /** The attachment. */
+        Attachment<?> sheet();
+    }
+
+    /** For {@link Shelf#PRIVATE}. */
+    public record AsPrivate(Attachment<PrivateSheet> sheet) implements Shelved {}
+
+    /** For {@link Shelf#PRIVATE_GUARDED}. */
+    public record AsPrivateDraft(Attachment<PrivateDraft> sheet) implements Shelved {}
+
+    /** For {@link Shelf#LISTED}. */
+    public record AsListed(Attachment<ListedSheet> sheet) implements Shelved {}
+
+    /** For {@link Shelf#LISTED_GUARDED}. */
+    public record AsListedDraft(Attachment<ListedDraft> sheet) implements Shelved {}
+
+    /** Something that an organisation keeps under an id: a dossier, an order, or the token of a request. */
+    public record DossierId(@MaxBytes(64) String organisation, Hash id) {}
+
+    /** A version of a dossier, from 1. */
+    public record VersionId(DossierId dossier, int number) {}
+
+    /** The key of an organisation's counters. */
+    public record Keeping(@MaxBytes(64) String organisation) {}
+
+    /** An entry of the journal, or a change of a dossier, from 1. */
+    public record Numbered(@MaxBytes(64) String organisation, long number) {}
+
+    /** A dossier: how many versions were filed, and which one counts; 0 for none. */
+    public record DossierHead(Shelf shelf, int filed, int current) {}
+
+    /** What has been decided about a version. */
+    public enum Verdict {
+        /** Nothing yet. */
+        OPEN,
+        /** It has been made current. */
+        ACCEPTED,
+        /** It has been discarded. */
+        DROPPED
+    }
+
+    /**
+     * A version as it is stored.
+     *
+     * @param position the number of the change that filed it
+     * @param base the version that was current then
+     * @param adoptedBy the order that has made it current
+     */
+    public record StoredVersion(
+            Hash commitment, long position, int base, Instant at, Verdict verdict, Optional<Hash> adoptedBy) {}
+
+    /** A version with its dossier. {@code keptUntil} is empty once it is erased, and the latest time under a legal hold. */
+    public record VersionStatus(VersionId id, DossierHead head, StoredVersion stored, Optional<Instant> keptUntil) {}
+
+    /**
+     * An organisation's counters.
+     *
+     * @param changes of its dossiers so far
+     * @param entries of its journal so far
+     * @param writer the session that has filed last
+     * @param lastFiling the change by which it did
+     * @param lastOtherFiling the last change by which another session has filed
+     */
+    public record Counters(long changes, long entries, Hash writer, long lastFiling, long lastOtherFiling) {}
+
+    /**
+     * What a key signs for a write.
+     *
+     * @param organisation whose service is asked
+     * @param request SHA-256 of 32 random bytes and the operation's JSON
+     */
+    public record Intent(
+            @MaxBytes(64) String organisation,
+            @Published @MaxBytes(64) String operation,
+            Hash request,
+            long number,
+            Instant validUntil,
+            Optional<AccountId> submitter)
+            implements Statement {}
+
+    /** The signer and the number of an {@link Intent}. */
+    public record IntentId(AccountId key, long number) {}
+
+    /** An entry of the journal. A reading has no {@code request}. */
+    public record JournalEntry(
+            Instant at,
+            AccountId key,
+            Optional<Hash> person,
+            @MaxBytes(64) String operation,
+            Optional<Hash> request,
+            Hash transaction,
+            Optional<Hash> order) {}
+
+    /** The key under which an entry names a dossier. */
+    public record Touch(Hash dossier, Numbered entry) {}
+
+    /** The version that was filed; 0 if the dossier was only seen. */
+    public record Touched(int version) {}
+
+    /**
+     * Files a version, and answers with its number.
+     *
+     * @param base must be the current version
+     * @param session random for each process of the service
+     * @param seen if given, no other session may have filed after this change: the service has checked unique values up to it
+     * @param entered the request for which the journal gets this version
+     */
+    public record FileVersion(Shelved shelved, int base, Hash session, Optional<Long> seen, Optional<IntentId> entered)
+            implements Call<Integer> {}
+
+    /** Makes a draft current. Only for an office that is the organisation's controller, and for the governors. */
+    public record Adopt(VersionId version, Hash commitment) implements Call<Void> {}
+
+    /** Ends a draft. */
+    public record Discard(VersionId version) implements Call<Void> {}
+
+    /** Reverts unless a version is current. For any account. */
+    public record WhileCurrent(VersionId version) implements Call<Void> {}
+
+    /** Reverts unless a version is the last that was filed. For any account. */
+    public record WhileLast(VersionId version) implements Call<Void> {}
+
+    /** Enters a signed write in the journal, once, with the dossiers that were seen for it. */
+    public record EnterWrite(
+            Signed<Intent> intent, @MaxItems(MAX_BATCH) List<Hash> seen) implements Call<Void> {}
+
+    /** Enters in the journal that a key was shown dossiers. */
+    public record EnterReading(
+            @MaxBytes(64) String organisation,
+            AccountId key,
+            @Published @MaxBytes(64) String operation,
+            @MaxItems(MAX_BATCH) List<Hash> seen)
+            implements Call<Void> {}
+
+    /** Marks a write of a caller that is not staff as received, once. Both hashes are keyed, so they tell nothing of it. */
+    public record MarkReceived(DossierId token, Hash request) implements Call<Void> {}
+
+    /** Names the order that an entered write is about, and has the service follow it. */
+    public record FollowOrder(DossierId order, IntentId entered) implements Call<Void> {}
+
+    /** The service has done all that follows from an order. */
+    public record CloseOrder(DossierId order) implements Call<Void> {}
+
+    /** The head of a dossier. */
+    public record HeadOf(DossierId dossier) implements Query<Optional<DossierHead>> {}
+
+    /** A version; the current one for the number 0. */
+    public record StatusOf(VersionId version) implements Query<Optional<VersionStatus>> {}
+
+    /** The versions that the changes after a number are about, as they are now. */
+    public record ChangesAfter(Numbered change) implements Query<List<VersionStatus>> {}
+
+    /** The version that one change is about. */
+    public record ChangeOf(Numbered change) implements Query<Optional<VersionStatus>> {}
+
+    /** The counters of an organisation. */
+    public record CountersOf(@MaxBytes(64) String organisation) implements Query<Counters> {}
+
+    /** An entry of the journal. */
+    public record JournalEntryOf(Numbered entry) implements Query<Optional<JournalEntry>> {}
+
+    /** The hash of the request that has used an intent's number. */
+    public record EnteredAs(IntentId intent) implements Query<Optional<Hash>> {}
+
+    /** The hash of the request that has used a token. */
+    public record ReceivedAs(DossierId token) implements Query<Optional<Hash>> {}
+
+    /** The orders that an organisation's service follows, after an id. */
+    public record FollowedAfter(DossierId order) implements Query<List<Hash>> {}
+
+    /** A version was filed, and counts unless it is a draft. */
+    public record VersionFiled(VersionId version, boolean isDraft) implements Event {}
+
+    /** A draft has become current. */
+    public record DraftAdopted(VersionId version) implements Event {}
+
+    /** Another version came first. */
+    public record Overtaken() implements Reason {}
+
+    /** The dossier stands on another shelf. */
+    public record WrongShelf() implements Reason {}
+
+    /** There is no such draft, or it is adopted, discarded or erased. */
+    public record NoDraft() implements Reason {}
+
+    /** Another process has filed since the service checked its unique values. */
+    public record IndexBehind() implements Reason {}
+
+    /** The token has been used. */
+    public record AlreadyReceived() implements Reason {}
+
+    /** The organisation's journal has no such write. */
+    public record NotEntered() implements Reason {}
+
+    /** Has no settings. */
+    public DossierContract() {
+        super("dossiers", 1);
+        labels("en", DossierLabels.ENGLISH);
+        labels("nl", DossierLabels.DUTCH);
+        StateMap<Keeping, Counters> counters = lookup("counters", Keeping.class, Counters.class);
+        JournalRules journal = new JournalRules(
+                counters,
+                lookup("entries", Numbered.class, JournalEntry.class),
+                lookup("touches", Touch.class, Touched.class),
+                lookup("intents", IntentId.class, Numbered.class),
+                lookup("tokens", DossierId.class, Hash.class),
+                table("followed", DossierId.class, Boolean.class));
+        DossierRules dossiers = new DossierRules(
+                journal,
+                lookup("heads", DossierId.class, DossierHead.class),
+                lookup("versions", VersionId.class, StoredVersion.class),
+                lookup("changes", Numbered.class, VersionId.class));
+
+        call(FileVersion.class, dossiers::file);
+        act(Adopt.class, dossiers::adopt);
+        act(Discard.class, dossiers::discard);
+        act(WhileCurrent.class, dossiers::whileCurrent);
+        act(WhileLast.class, dossiers::whileLast);
+        act(EnterWrite.class, journal::enterWrite);
+        act(EnterReading.class, journal::enterReading);
+        act(MarkReceived.class, journal::markReceived);
+        act(FollowOrder.class, journal::follow);
+        act(CloseOrder.class, journal::close);
+        query(HeadOf.class, (of, state) -> dossiers.heads().get(state, of.dossier()));
+        query(StatusOf.class, (of, state) -> dossiers.status(state, of.version()));
+        query(ChangesAfter.class, dossiers::changesAfter);
+        query(ChangeOf.class, (of, state) -> dossiers.changed(state, of.change()));
+        query(CountersOf.class, (of, state) -> journal.countersOf(state, of.organisation()));
+        query(JournalEntryOf.class, (of, state) -> journal.entries().get(state, of.entry()));
+        query(EnteredAs.class, journal::enteredAs);
+        query(ReceivedAs.class, (of, state) -> journal.tokens().get(state, of.token()));
+        query(FollowedAfter.class, journal::followedAfter);
+    }
+}

@@ -1,0 +1,59 @@
+package org.tallystick.application;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.Optional;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.RevertedException;
+import org.tallystick.contract.Query;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * What an application reads. Nothing here signs for the service. Safe for use by several threads; methods may block. All but
+ * {@link #organisation}, {@link #responsible} and {@link #service} throw {@link LedgerBusyException} until the node has started.
+ */
+public interface Kit {
+    /** The organisation that runs this node: the scope of its staff's roles, and the owner of all that its service files. */
+    String organisation();
+
+    /** The organisation whose dossiers, orders and journal this node shows. Its own, unless it audits another. */
+    String responsible();
+
+    /** The service's account. */
+    AccountId service();
+
+    /** The address of the gateway. */
+    URI address();
+
+    /** The node. */
+    Ledger ledger();
+
+    /** The answer to a query; throws {@link RevertedException} if the contract gives none. */
+    <R> R query(Query<R> query);
+
+    /** The node's time, in whole milliseconds. */
+    Instant now();
+
+    /** Whether an account has a role now, in the scope of {@link #organisation()}. */
+    boolean hasRole(AccountId account, String role);
+
+    /** The pseudonym of the person for whom {@link #organisation()} has enrolled a key. */
+    Optional<Hash> personOf(AccountId key);
+
+    /** A secret for one use, derived from the service's key; see {@link Secrets}. */
+    Hash secret(String use);
+
+    /** The dossiers of the {@link #responsible()} organisation. */
+    Dossiers dossiers();
+
+    /** The dossiers of any organisation, as far as this service may read them. Only those of the two above can be searched. */
+    Dossiers dossiersOf(String organisation);
+
+    /** The orders of the {@link #responsible()} organisation. */
+    Orders orders();
+
+    /** The tables of the projection. */
+    Lists lists();
+}

@@ -1,0 +1,120 @@
+package org.tallystick.application;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.Grant;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
+import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.schema.ValueJson;
+
+/** The calls with which the governors of a closed ledger let one organisation run an application. For one thread. */
+public final class Mandate {
+    /** For how long a draft is kept unless an order adopts it: twice the longest life of an order. */
+    public static final int DRAFT_DAYS = 60;
+
+    private static final int SEVEN_YEARS_IN_DAYS = 2_557;
+
+    private final String organisation;
+    private final List<PublicKey> holders;
+    private final List<Call<?>> rights = new ArrayList<>();
+    private List<PublicKey> listedHolders;
+    private int days = SEVEN_YEARS_IN_DAYS;
+
+    /**
+     * Begins with the service's account, which is admitted, becomes clerk, and may read all dossiers.
+     *
+     * @param holders the nodes that hold the dossiers: the organisation's own, and another unless the ledger has only one
+     */
+    public Mandate(String organisation, AccountId service, List<PublicKey> holders) {
+        this.organisation = organisation;
+        this.holders = List.copyOf(holders);
+        this.listedHolders = this.holders;
+        account(service, DossierContract.CLERK);
+    }
+
+    /** Keeps each version for another time than seven years. */
+    public Mandate keepFor(int termInDays) {
+        days = termInDays;
+        return this;
+    }
+
+    /** Has listed dossiers held by other nodes than the private ones, such as also by the auditor's. */
+    public Mandate listedHolders(List<PublicKey> nodes) {
+        listedHolders = List.copyOf(nodes);
+        return this;
+    }
+
+    /** Admits the office of a staff role, and gives it some roles. It always gets {@code controller}, to adopt and to erase. */
+    public Mandate office(String staffRole, String... roles) {
+        return office(new ApprovalsContract.Office(staffRole, organisation), roles);
+    }
+
+    /** The same for any office. */
+    public Mandate office(ApprovalsContract.Office office, String... roles) {
+        return account(
+                office.account(),
+                Stream.concat(Stream.of(AttachmentsContract.CONTROLLER), Stream.of(roles))
+                        .distinct()
+                        .toArray(String[]::new));
+    }
+
+    /** Admits the key that signs staff in. It becomes registrar, and administers staff roles by their names with {@code -admin}. */
+    public Mandate signIn(AccountId key, String... staffRoles) {
+        account(key, ApprovalsContract.REGISTRAR);
+        for (String role : staffRoles) {
+            rights.add(new AccessContract.SetAdminRole(role, role + "-admin"));
+            grant(key, role + "-admin");
+        }
+        return this;
+    }
+
+    /** Lets the service of another organisation read the listed dossiers. Its own mandate must have been decided before. */
+    public Mandate auditor(AccountId service) {
+        grant(service, DossierContract.INSPECTOR);
+        return this;
+    }
+
+    /** Admits a further account of the organisation, and gives it some roles in the organisation's scope. */
+    public Mandate account(AccountId account, String... roles) {
+        rights.add(new AdmitAccount(organisation, account));
+        Stream.of(roles).forEach(role -> grant(account, role));
+        return this;
+    }
+
+    private void grant(AccountId account, String role) {
+        rights.add(new Grant(new Holder(role, account, organisation), Terms.UNLIMITED));
+    }
+
+    /** The calls, in the order in which they must be made. */
+    public List<Call<?>> calls() {
+        List<Call<?>> calls = new ArrayList<>(rights);
+        for (Shelf shelf : Shelf.values()) {
+            Deposit.DataClass dataClass = shelf.dataClass(organisation);
+            calls.add(new SetClass(
+                    dataClass, shelf.isGuarded() ? DRAFT_DAYS : days, 0, shelf.isListed() ? listedHolders : holders));
+            calls.add(reading(dataClass, DossierContract.CLERK));
+            if (shelf.isListed()) {
+                calls.add(reading(dataClass, DossierContract.INSPECTOR));
+            }
+        }
+        return List.copyOf(calls);
+    }
+
+    /** The grant has no end of its own, since the role can be revoked. */
+    private static AllowReading reading(Deposit.DataClass dataClass, String role) {
+        return new AllowReading(dataClass, new ReadGrant(role, DossierContract.PURPOSE, ValueJson.MAX_DATE));
+    }
+}

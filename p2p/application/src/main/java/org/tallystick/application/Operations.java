@@ -1,0 +1,37 @@
+package org.tallystick.application;
+
+import java.io.IOException;
+
+/**
+ * Registers the handlers of operations. Handlers run on threads of the kit, up to 64 at once, and may block. Each method throws
+ * {@link IllegalArgumentException} for a name that is taken, and {@link IllegalStateException} once the node has started.
+ */
+public interface Operations {
+    /** Answers an operation. What it throws, other than a refusal or a fault of the ledger, is logged without its message. */
+    @FunctionalInterface
+    interface Handler<O, Q extends Request, R> {
+        /** The answer; null only if its type is {@link Void}. */
+        R handle(O operation, Q request) throws IOException;
+    }
+
+    /** Carries out a write that answers nothing. */
+    @FunctionalInterface
+    interface Effect<O> {
+        /** As {@link Handler#handle}. */
+        void handle(O operation, WriteRequest request) throws IOException;
+    }
+
+    /** Registers a read. Its handler gets nothing with which it could write. */
+    <R, O extends Operation.Read<R>> void read(Class<O> type, Access access, Handler<O, Request, R> handler);
+
+    /** Registers a write. */
+    <R, O extends Operation.Write<R>> void write(Class<O> type, Access access, Handler<O, WriteRequest, R> handler);
+
+    /** Registers a write that answers nothing. */
+    default <O extends Operation.Write<Void>> void act(Class<O> type, Access access, Effect<O> effect) {
+        write(type, access, (operation, request) -> {
+            effect.handle(operation, request);
+            return null;
+        });
+    }
+}

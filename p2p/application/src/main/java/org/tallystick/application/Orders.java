@@ -1,0 +1,174 @@
+package org.tallystick.application;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Hash;
+
+/**
+ * An organisation's orders: calls that one person prepares and another approves. {@link WriteRequest#prepare} drafts one, and the
+ * service carries it out once it is approved. Safe for use by several threads; methods block.
+ */
+public interface Orders {
+    /** The most steps of an order. All their calls together have at most {@link Dossiers#MAX_FILE_BYTES}. */
+    int MAX_STEPS = 50_000;
+
+    /** 1 to 32 calls that take effect together. If a step reverts, the order goes on with the next. */
+    record Step(List<Call<?>> calls) {
+        /** Copies the list. */
+        public Step {
+            calls = List.copyOf(calls);
+        }
+
+        /** A step of some calls. */
+        public static Step of(Call<?>... calls) {
+            return new Step(List.of(calls));
+        }
+
+        /** The same with further calls. */
+        public Step and(Call<?>... more) {
+            return and(of(more));
+        }
+
+        /** The calls of both in one step. */
+        public Step and(Step other) {
+            return new Step(Stream.concat(calls.stream(), other.calls.stream()).toList());
+        }
+    }
+
+    /** The id of an order that its preparer has yet to sign. */
+    record Draft(Hash draftOrder) {}
+
+    /** How far an order is. */
+    enum Standing {
+        /** Its preparer has not signed. */
+        DRAFT,
+        /** It waits for a second person. */
+        PREPARED,
+        /** The service carries it out. */
+        APPROVED,
+        /** All steps have run; some may have failed. */
+        DONE,
+        /** A person has ended it, possibly half-way. */
+        REJECTED,
+        /** Its time has run out, possibly half-way. */
+        EXPIRED;
+
+        /** Whether no step will run any more. */
+        public boolean hasEnded() {
+            return this == DONE || this == REJECTED || this == EXPIRED;
+        }
+    }
+
+    /** Who has signed, and when. */
+    record SignedBy(Staff staff, Instant at) {}
+
+    /**
+     * What the ledger says of an order.
+     *
+     * @param hash of its steps
+     * @param done the steps that have taken effect
+     * @param failed those that have reverted
+     */
+    record Summary(
+            Hash order,
+            ApprovalsContract.Office office,
+            String kind,
+            Hash hash,
+            int steps,
+            Instant expiresAt,
+            Standing state,
+            Optional<SignedBy> preparer,
+            Optional<SignedBy> approver,
+            Optional<SignedBy> rejecter,
+            int done,
+            int failed) {}
+
+    /** A sentence of the application about an order. The pages have its words under the key. */
+    record Note(String key, Map<String, Object> values, boolean isWarning) {
+        /** A sentence, with names and values in turn. */
+        public static Note of(String key, Object... namesAndValues) {
+            return new Note(key, JsonText.object(namesAndValues), false);
+        }
+
+        /** A sentence that the approver must not miss. */
+        public static Note warning(String key, Object... namesAndValues) {
+            return new Note(key, JsonText.object(namesAndValues), true);
+        }
+    }
+
+    /** A draft that an order adopts, and the version that it replaces. */
+    record Adoption<T>(Optional<Version<T>> before, Version<T> after) {}
+
+    /** An order with its calls, which have been checked against its hash. */
+    interface Content {
+        /** As of the moment when this was read. */
+        Summary summary();
+
+        /** The calls of one type, in order. */
+        <C extends Call<?>> List<C> calls(Class<C> type);
+
+        /** Those of them that have taken effect. */
+        <C extends Call<?>> List<C> carriedOut(Class<C> type);
+
+        /** The drafts of one kind that it adopts; without those that are erased, or that this node may not read. */
+        <T> List<Adoption<T>> adoptions(Class<T> kind);
+    }
+
+    /**
+     * A kind of order that an application prepares. Its office is that of the two roles in the organisation's scope.
+     *
+     * @param name for lists, such as {@code close-period}: at most 48 letters, digits and {@code ._-}
+     * @param openFor from the draft until the last step; at most 30 days
+     * @param notes derives sentences from the calls, each time that the order is shown; also at an auditor's node
+     * @param onEnded runs at least once after the order {@linkplain Standing#hasEnded() has ended}, and again until it returns
+     *     normally. So it must be harmless to repeat.
+     */
+    record OrderKind(
+            String name,
+            String role,
+            String approverRole,
+            Duration openFor,
+            Function<Content, List<Note>> notes,
+            BiConsumer<Content, Clerk> onEnded) {
+        /** A kind that any two holders of a role sign within 14 days. */
+        public static OrderKind of(String name, String role) {
+            return new OrderKind(name, role, role, Duration.ofDays(14), order -> List.of(), (order, clerk) -> {});
+        }
+
+        /** The same with another role for the approver. */
+        public OrderKind approvedBy(String other) {
+            return new OrderKind(name, role, other, openFor, notes, onEnded);
+        }
+
+        /** The same with another time. */
+        public OrderKind openFor(Duration time) {
+            return new OrderKind(name, role, approverRole, time, notes, onEnded);
+        }
+
+        /** The same with the application's sentences and warnings. */
+        public OrderKind notes(Function<Content, List<Note>> describer) {
+            return new OrderKind(name, role, approverRole, openFor, describer, onEnded);
+        }
+
+        /** The same with work that follows an order. */
+        public OrderKind onEnded(BiConsumer<Content, Clerk> hook) {
+            return new OrderKind(name, role, approverRole, openFor, notes, hook);
+        }
+    }
+
+    /** An order; empty if the service has not filed its calls, or they are erased. Needs no database. */
+    Optional<Content> find(Hash order);
+
+    /** The orders of a kind that are signed and have not ended. Needs no database. */
+    List<Content> open(OrderKind kind);
+}

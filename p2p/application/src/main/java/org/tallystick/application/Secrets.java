@@ -1,0 +1,58 @@
+package org.tallystick.application;
+
+import java.util.Arrays;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.Signer;
+import org.tallystick.crypto.SigningDomain;
+import org.tallystick.internal.crypto.AesGcm;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * Secrets that follow from one signature of a key, so that none is stored and the key can live in a device. Ed25519 is
+ * deterministic: a successor with the same key gets the same secrets. Immutable, safe for use by several threads.
+ */
+public final class Secrets {
+    private static final int BLOCK_BYTES = 64;
+    private static final int INNER_PAD = 0x36;
+    private static final int OUTER_PAD = 0x5c;
+
+    private final byte[] root;
+
+    Secrets(byte[] root) {
+        this.root = Arrays.copyOf(root, BLOCK_BYTES);
+    }
+
+    /**
+     * Has a key sign a message that no other part of Tallystick accepts or shows. Blocks as the signer does.
+     *
+     * @throws IllegalArgumentException if two signatures of the message differ
+     */
+    public static Secrets of(Signer key, Hash chainId) {
+        byte[] message = SigningDomain.SECRETS.message(chainId, new byte[0]);
+        Hash root = Sha256.hash(key.sign(message));
+        if (!root.equals(Sha256.hash(key.sign(message)))) {
+            throw new IllegalArgumentException("the signatures of " + key.publicKey() + " are not deterministic");
+        }
+        return new Secrets(root.toArray());
+    }
+
+    /** A random value, for an id or a salt. */
+    public static Hash random() {
+        return Hash.of(AesGcm.random(Hash.SIZE));
+    }
+
+    /** HMAC-SHA256 (RFC 2104) of a text. Begin it with a word for its purpose; those that begin with {@code kit } are taken. */
+    public Hash derive(String use) {
+        return padded(OUTER_PAD, padded(INNER_PAD, Bytes.utf8(use)).toBytes());
+    }
+
+    private Hash padded(int pad, Bytes content) {
+        byte[] input = new byte[BLOCK_BYTES + content.size()];
+        for (int i = 0; i < BLOCK_BYTES; i++) {
+            input[i] = (byte) (root[i] ^ pad);
+        }
+        content.copyTo(input, BLOCK_BYTES);
+        return Sha256.hash(input);
+    }
+}

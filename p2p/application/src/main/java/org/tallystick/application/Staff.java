@@ -1,0 +1,20 @@
+package org.tallystick.application;
+
+import org.tallystick.model.Hash;
+
+/**
+ * A member of an organisation's staff.
+ *
+ * @param person the pseudonym under which the ledger knows all keys of the person
+ * @param name empty if it has been erased, or if this node may not read it
+ */
+public record Staff(Hash person, String name) {
+    /** The listed dossier that has the name. Its id is the pseudonym. Every application keeps this kind; sign-in files it. */
+    public record StaffName(String name) {}
+
+    /** Without the name, which must not reach a log. */
+    @Override
+    public String toString() {
+        return "staff " + person.shortHex();
+    }
+}

@@ -1,0 +1,164 @@
+package org.tallystick.application.internal;
+
+import java.net.URL;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.tallystick.application.Access;
+import org.tallystick.application.Application;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Pages;
+import org.tallystick.application.Request;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.node.NodeApplication;
+
+/** All that an application has defined. Filled on one thread until {@link #seal}, and only read afterwards. */
+final class Blueprint implements Application.Definition {
+    /** An operation with its rule and its handler. The handler of a write gets a {@link WriteRequest}. */
+    record Registered(Class<?> type, boolean isWrite, Access access, Handler<Object, Request, Object> handler) {
+        String name() {
+            return type.getSimpleName();
+        }
+    }
+
+    /** A task of {@link #every}. */
+    record Repeated(Duration pause, Consumer<Clerk> task) {}
+
+    private final RunningKit kit;
+    private final NodeApplication.Setup setup;
+    private final Map<String, Registered> operations = new TreeMap<>();
+    private final Map<String, URL> files = new TreeMap<>(Pages.ofKit());
+    private final Set<String> oversightRoles = new TreeSet<>();
+    private final Set<String> orderRoles = new TreeSet<>();
+    private final List<Repeated> tasks = new ArrayList<>();
+    private final List<AutoCloseable> resources = new ArrayList<>();
+    private volatile boolean isSealed;
+
+    Blueprint(RunningKit kit, NodeApplication.Setup setup) {
+        this.kit = kit;
+        this.setup = setup;
+    }
+
+    @Override
+    public <R, O extends Operation.Read<R>> void read(Class<O> type, Access access, Handler<O, Request, R> handler) {
+        add(type, false, access, (operation, request) -> handler.handle(type.cast(operation), request));
+    }
+
+    @Override
+    public <R, O extends Operation.Write<R>> void write(
+            Class<O> type, Access access, Handler<O, WriteRequest, R> handler) {
+        add(type, true, access, (operation, request) -> handler.handle(type.cast(operation), (WriteRequest) request));
+    }
+
+    private void add(Class<?> type, boolean isWrite, Access access, Handler<Object, Request, Object> handler) {
+        requireOpen();
+        if (!type.isRecord() || !type.getSimpleName().matches("[A-Za-z0-9]{1,64}")) {
+            throw new IllegalArgumentException(type.getName() + " must be a record of at most 64 letters and digits");
+        }
+        Registered operation = new Registered(type, isWrite, access, handler);
+        if (operations.putIfAbsent(operation.name(), operation) != null) {
+            throw new IllegalArgumentException("there is an operation with the name " + operation.name() + " already");
+        }
+    }
+
+    @Override
+    public Kit kit() {
+        return kit;
+    }
+
+    @Override
+    public NodeApplication.Setup setup() {
+        return setup;
+    }
+
+    @Override
+    public void keep(Kind<?> kind) {
+        requireOpen();
+        kit.catalogue().add(kind);
+    }
+
+    @Override
+    public void order(OrderKind kind) {
+        requireOpen();
+        kit.add(kind);
+        orderRoles.addAll(List.of(kind.role(), kind.approverRole()));
+    }
+
+    @Override
+    public void oversight(String... roles) {
+        requireOpen();
+        oversightRoles.addAll(List.of(roles));
+    }
+
+    @Override
+    public void files(Map<String, URL> more) {
+        requireOpen();
+        files.putAll(more);
+    }
+
+    @Override
+    public void every(Duration pause, Consumer<Clerk> task) {
+        requireOpen();
+        if (pause.toMillis() < 1) {
+            throw new IllegalArgumentException("a task needs a pause of at least a millisecond");
+        }
+        tasks.add(new Repeated(pause, task));
+    }
+
+    @Override
+    public void onClose(AutoCloseable resource) {
+        requireOpen();
+        resources.add(resource);
+    }
+
+    void seal() {
+        isSealed = true;
+    }
+
+    private void requireOpen() {
+        if (isSealed) {
+            throw new IllegalStateException("an application is defined before its node starts");
+        }
+    }
+
+    Optional<Registered> operation(String name) {
+        return Optional.ofNullable(operations.get(name));
+    }
+
+    List<String> writes() {
+        return operations.values().stream()
+                .filter(Registered::isWrite)
+                .map(Registered::name)
+                .toList();
+    }
+
+    Map<String, URL> publicFiles() {
+        return files;
+    }
+
+    Set<String> oversightRoles() {
+        return oversightRoles;
+    }
+
+    Set<String> orderRoles() {
+        return orderRoles;
+    }
+
+    List<Repeated> tasks() {
+        return tasks;
+    }
+
+    List<AutoCloseable> resources() {
+        return resources;
+    }
+}

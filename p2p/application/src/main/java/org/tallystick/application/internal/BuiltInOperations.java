@@ -1,0 +1,116 @@
+package org.tallystick.application.internal;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Access;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.KitOperations;
+import org.tallystick.application.KitOperations.AboutKit;
+import org.tallystick.application.KitOperations.AccountName;
+import org.tallystick.application.KitOperations.AccountNames;
+import org.tallystick.application.KitOperations.KitFacts;
+import org.tallystick.application.KitOperations.ListJournal;
+import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.KitOperations.OrderCalls;
+import org.tallystick.application.KitOperations.OrderStanding;
+import org.tallystick.application.KitOperations.ShowChange;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.KitOperations.ShowSteps;
+import org.tallystick.application.KitOperations.SubmitApproval;
+import org.tallystick.application.KitOperations.SubmitOrder;
+import org.tallystick.application.KitOperations.SubmitRejection;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Request;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Registers the {@link KitOperations}. */
+record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunner) {
+    /** About is asked by every page that opens, and costs one query. */
+    private static final int ABOUT_PER_MINUTE = 60_000;
+
+    /** Call this after the application's own definition, which names the roles. */
+    void register() {
+        Access oversight = Access.staff(blueprint.oversightRoles().toArray(String[]::new));
+        Access signatories = Access.staff(blueprint.orderRoles().toArray(String[]::new));
+        Access readers = oversight.or(signatories);
+        OrderStore orders = kit.ordersOf(kit.responsible());
+        VersionChanges changes = new VersionChanges(kit.catalogue(), kit.reader(), kit.seen());
+        OrderViews views = new OrderViews(kit, orders, changes);
+        AuditLists lists = new AuditLists(kit, kit.lists(), orders);
+
+        blueprint.read(AboutKit.class, Access.anyone(ABOUT_PER_MINUTE), this::about);
+        blueprint.read(AccountNames.class, readers, (asked, request) -> names(asked));
+        blueprint.read(ListOrders.class, readers, (asked, request) -> lists.orders(asked));
+        blueprint.read(
+                OrderStanding.class,
+                readers,
+                (asked, request) -> orders.summary(asked.order()).orElseThrow(() -> Operation.refusal("NotFound")));
+        blueprint.read(ShowOrder.class, readers, (asked, request) -> views.show(asked));
+        blueprint.read(ShowSteps.class, readers, (asked, request) -> views.steps(asked));
+        blueprint.read(OrderCalls.class, readers, (asked, request) -> views.calls(asked));
+        blueprint.read(ListJournal.class, oversight, (asked, request) -> lists.journal(asked));
+        blueprint.read(
+                ShowChange.class,
+                oversight,
+                (asked, request) -> changes.of(
+                                new VersionId(new DossierId(kit.responsible(), asked.dossier()), asked.version()))
+                        .orElseThrow(() -> Operation.refusal("NotFound")));
+
+        blueprint.act(SubmitOrder.class, signatories, (write, request) -> {
+            Hash order = write.signed().statement().id(kit.ledger().chainId(), request.caller());
+            requireCalls(order);
+            relay(request, write.signed(), order, new ApprovalsContract.Prepare(write.signed()));
+        });
+        blueprint.act(SubmitApproval.class, signatories, (write, request) -> {
+            Hash order = write.signed().statement().order();
+            requireCalls(order);
+            relay(request, write.signed(), order, new ApprovalsContract.Approve(write.signed()));
+        });
+        blueprint.act(
+                SubmitRejection.class,
+                signatories,
+                (write, request) -> relay(
+                        request,
+                        write.signed(),
+                        write.signed().statement().order(),
+                        new ApprovalsContract.Reject(write.signed())));
+    }
+
+    private KitFacts about(AboutKit asked, Request request) {
+        return new KitFacts(
+                kit.organisation(), kit.responsible(), kit.service(), kit.now(), blueprint.writes(), request.staff());
+    }
+
+    private List<AccountName> names(AccountNames asked) {
+        return asked.accounts().stream()
+                .flatMap(account -> nameOf(account).map(name -> new AccountName(account, name)).stream())
+                .toList();
+    }
+
+    private Optional<String> nameOf(AccountId account) {
+        return kit.query(new ApprovalsContract.PersonOf(kit.responsible(), account))
+                .map(person -> kit.staff(kit.responsible(), person).name())
+                .or(() -> kit.reader()
+                        .status(new DossierId(kit.responsible(), account.hash()), 0)
+                        .filter(status -> status.head().shelf().isListed())
+                        .flatMap(kit.reader()::read)
+                        .flatMap(version -> kit.catalogue().titleOf(version.value())));
+    }
+
+    /** The service relays no signature under calls that it cannot show to the second person and to the auditor. */
+    private void requireCalls(Hash order) {
+        Operation.require(kit.ordersOf(kit.organisation()).content(order).isPresent(), "NotFound");
+    }
+
+    private void relay(WriteRequest request, Signed<?> signed, Hash order, Call<?> call) {
+        Operation.require(signed.signer().equals(request.caller()), "NotAllowed");
+        request.callTogether(List.of(call, ((SignedRequest) request).following(order)));
+        wakeRunner.run();
+    }
+}

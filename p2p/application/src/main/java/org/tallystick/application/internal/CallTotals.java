@@ -1,0 +1,62 @@
+package org.tallystick.application.internal;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.KitOperations.AmountSum;
+import org.tallystick.application.KitOperations.CallTotal;
+import org.tallystick.internal.schema.Units;
+import org.tallystick.model.Amount;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
+
+/** Counts calls by name, and sums their amounts by field and unit. No sum overflows. For one thread. */
+final class CallTotals {
+    private record Named(String contract, String name) {}
+
+    private record Measured(String field, String unit) {}
+
+    private final Map<Named, Integer> counts = new LinkedHashMap<>();
+    private final Map<Named, Map<Measured, BigInteger>> sums = new HashMap<>();
+
+    /** @param call empty if no schema describes it */
+    void add(String contract, Optional<RecordValue> call) {
+        Named named = new Named(contract, call.map(value -> value.type().name()).orElse(""));
+        counts.merge(named, 1, Integer::sum);
+        Map<Measured, BigInteger> own = sums.computeIfAbsent(named, unused -> new LinkedHashMap<>());
+        call.ifPresent(value -> sum(new Measured("", ""), value, own));
+    }
+
+    private static void sum(Measured at, Object value, Map<Measured, BigInteger> sums) {
+        if (value instanceof Amount amount) {
+            sums.merge(at, BigInteger.valueOf(amount.units()), BigInteger::add);
+        } else if (value instanceof Optional<?> optional) {
+            optional.ifPresent(present -> sum(at, present, sums));
+        } else if (value instanceof List<?> items) {
+            items.forEach(item -> sum(at, item, sums));
+        } else if (value instanceof RecordValue record) {
+            for (int i = 0; i < record.values().size(); i++) {
+                RecordType.Field field = record.type().fields().get(i);
+                String path = at.field().isEmpty() ? field.name() : at.field() + "." + field.name();
+                String unit = field.unit()
+                        .flatMap(text -> Units.resolve(text, record))
+                        .orElse("");
+                sum(new Measured(path, unit), record.values().get(i), sums);
+            }
+        }
+    }
+
+    List<CallTotal> totals() {
+        List<CallTotal> totals = new ArrayList<>();
+        counts.forEach((named, count) -> {
+            List<AmountSum> own = new ArrayList<>();
+            sums.get(named).forEach((at, sum) -> own.add(new AmountSum(at.field(), at.unit(), sum.toString())));
+            totals.add(new CallTotal(named.contract(), named.name(), count, own));
+        });
+        return totals;
+    }
+}

@@ -1,0 +1,71 @@
+package org.tallystick.application.internal;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Work that a thread of its own repeats until it is interrupted. A fault is reported, and the work is tried again. */
+final class Chore implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(Chore.class);
+
+    private final String name;
+    private final Duration pause;
+    private final BooleanSupplier work;
+    private final Semaphore wakes = new Semaphore(0);
+    private volatile Optional<String> problem = Optional.empty();
+
+    /**
+     * @param name completes the sentence "The application cannot"
+     * @param work says whether to go on without a pause
+     */
+    Chore(String name, Duration pause, BooleanSupplier work) {
+        this.name = name;
+        this.pause = pause;
+        this.work = work;
+    }
+
+    /** Ends the present or the next pause. */
+    void wake() {
+        wakes.release();
+    }
+
+    /** For the node's health, while the last attempt has failed. */
+    Optional<String> warning() {
+        return problem.map(text -> "The application cannot " + name + ": " + text + ". It tries again.");
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                if (wakes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                    wakes.drainPermits();
+                }
+                if (attempt()) {
+                    wake();
+                }
+            }
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean attempt() {
+        try {
+            boolean hasMore = work.getAsBoolean();
+            problem = Optional.empty();
+            return hasMore;
+        } catch (RuntimeException e) {
+            Optional<String> next = Optional.of(Faults.describe(e));
+            if (!next.equals(problem) && !Thread.currentThread().isInterrupted()) {
+                LOG.warn("the application cannot {}: {}", name, next.get(), Faults.withoutMessages(e));
+            }
+            problem = next;
+            return false;
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package org.tallystick.application.internal;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import javax.sql.DataSource;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.Lists;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** Runs SQL in transactions, and keeps a few idle connections. Safe for use by several threads. */
+final class Database implements AutoCloseable {
+    private static final int MAX_IDLE = 4;
+    private static final int QUERY_TIMEOUT_SECONDS = 30;
+
+    /** What one transaction does. */
+    @FunctionalInterface
+    interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    private final DataSource source;
+    private final Deque<Connection> idle = new ArrayDeque<>(); // guarded by this
+    private boolean isClosed; // guarded by this
+
+    Database(DataSource source) {
+        this.source = source;
+    }
+
+    /** Commits the work. */
+    <T> T write(Work<T> work) throws SQLException {
+        return run(work, true);
+    }
+
+    /** Rolls the work back, so it changes nothing whatever its SQL says. */
+    <T> T read(Work<T> work) throws SQLException {
+        return run(work, false);
+    }
+
+    private <T> T run(Work<T> work, boolean commit) throws SQLException {
+        Connection connection = take();
+        boolean isReusable = false;
+        try {
+            connection.setAutoCommit(false);
+            T result = work.run(connection);
+            if (commit) {
+                connection.commit();
+            } else {
+                connection.rollback();
+            }
+            isReusable = true;
+            return result;
+        } finally {
+            if (!isReusable || !keep(connection)) {
+                drop(connection);
+            }
+        }
+    }
+
+    private Connection take() throws SQLException {
+        Connection kept;
+        synchronized (this) {
+            kept = idle.pollFirst();
+        }
+        return kept != null ? kept : source.getConnection();
+    }
+
+    private synchronized boolean keep(Connection connection) {
+        return !isClosed && idle.size() < MAX_IDLE && idle.offerFirst(connection);
+    }
+
+    private static void drop(Connection connection) {
+        try (connection) {
+            connection.rollback();
+        } catch (SQLException broken) {
+            // It is closed all the same, and the database undoes its transaction.
+        }
+    }
+
+    static <T> List<T> select(Connection connection, String sql, Lists.RowMapper<T> mapper, Object... arguments)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, arguments);
+            statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
+            statement.setMaxRows(Lists.MAX_ROWS + 1);
+            List<T> rows = new ArrayList<>();
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    rows.add(mapper.map(row));
+                }
+            }
+            if (rows.size() > Lists.MAX_ROWS) {
+                throw new IllegalStateException("a list has at most " + Lists.MAX_ROWS + " rows; page through it");
+            }
+            return rows;
+        }
+    }
+
+    static int update(Connection connection, String sql, Object... arguments) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, arguments);
+            return statement.executeUpdate();
+        }
+    }
+
+    /** Runs one statement for each list of arguments. */
+    static void updateEach(Connection connection, String sql, List<List<Object>> rows) throws SQLException {
+        if (rows.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (List<Object> row : rows) {
+                bind(statement, row.toArray());
+                statement.addBatch();
+            }
+            statement.executeBatch();
+        }
+    }
+
+    private static void bind(PreparedStatement statement, Object[] arguments) throws SQLException {
+        for (int i = 0; i < arguments.length; i++) {
+            statement.setObject(i + 1, column(arguments[i]));
+        }
+    }
+
+    /** A value as the projection writes it. */
+    private static Object column(Object value) {
+        if (value instanceof Hash || value instanceof AccountId) {
+            return value.toString();
+        } else if (value instanceof Enum<?> constant) {
+            return constant.name();
+        } else if (value instanceof Amount amount) {
+            return amount.units();
+        }
+        return value instanceof Instant time ? time.atOffset(ZoneOffset.UTC) : value;
+    }
+
+    /** The message of a database may quote a value, so only its state is passed on. */
+    static LedgerBusyException busy(SQLException fault) {
+        return new LedgerBusyException("the database does not answer (SQL state " + fault.getSQLState() + ")");
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        idle.forEach(Database::drop);
+        idle.clear();
+    }
+}

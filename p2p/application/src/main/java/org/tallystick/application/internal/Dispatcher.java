@@ -1,0 +1,185 @@
+package org.tallystick.application.internal;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.Access;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.EnterWrite;
+import org.tallystick.application.DossierContract.EnteredAs;
+import org.tallystick.application.DossierContract.Intent;
+import org.tallystick.application.DossierContract.IntentId;
+import org.tallystick.application.DossierContract.MarkReceived;
+import org.tallystick.application.DossierContract.ReceivedAs;
+import org.tallystick.application.KitOperations.SignedWrite;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Request;
+import org.tallystick.application.Staff;
+import org.tallystick.application.internal.Blueprint.Registered;
+import org.tallystick.application.internal.Filing.Filer;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Takes a request through its checks to its handler, and into the journal. Safe for use by several threads; blocks. */
+final class Dispatcher {
+    /** The caller, and the person behind its key if there is one. The name is read only when a handler asks. */
+    private record Caller(RunningKit kit, AccountId caller, Optional<Hash> person) implements Request {
+        @Override
+        public Optional<Staff> staff() {
+            return person.map(known -> kit.staff(kit.organisation(), known));
+        }
+
+        boolean isStaff() {
+            return person.isPresent();
+        }
+    }
+
+    private final RunningKit kit;
+    private final IntentCheck intents = new IntentCheck();
+    private final RecentWrites recent = new RecentWrites();
+    private final ReadingJournal readings;
+    private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
+
+    Dispatcher(RunningKit kit) {
+        this.kit = kit;
+        this.readings = new ReadingJournal(kit.link());
+    }
+
+    RecentWrites recent() {
+        return recent;
+    }
+
+    /** The future is complete, unless this repeats a write that still runs. Throws what the gateway can send as it is. */
+    CompletableFuture<Bytes> answer(Registered operation, AccountId account, Bytes json) {
+        if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
+            throw new LedgerBusyException("the node is not in step with the others");
+        }
+        Caller caller = new Caller(kit, account, kit.personOf(account));
+        if (operation.isWrite()) {
+            return write(operation, caller, json);
+        }
+        admit(operation, caller);
+        Object asked = parse(operation.type(), json.toUtf8());
+        return CompletableFuture.completedFuture(guarded(operation, caller, () -> {
+            Set<Hash> seen = new LinkedHashSet<>();
+            Bytes answer = run(operation, asked, caller, seen);
+            if (caller.isStaff()) {
+                readings.enter(account, operation.name(), seen);
+            }
+            return answer;
+        }));
+    }
+
+    private void admit(Registered operation, Caller caller) {
+        Access access = operation.access();
+        if (!guarded(operation, caller, () -> access.accepts(kit, caller.caller()))) {
+            Operation.require(access.perMinute() > 0, "NotAllowed");
+            limits.computeIfAbsent(operation.name(), name -> new RateLimit(access.perMinute()))
+                    .admit(caller.caller(), kit.now());
+        }
+    }
+
+    /** A repetition is answered before the access rule is asked: the first arrival may have ended the caller's right. */
+    private CompletableFuture<Bytes> write(Registered operation, Caller caller, Bytes json) {
+        SignedWrite write = (SignedWrite) parse(SignedWrite.class, json.toUtf8());
+        Intent intent = write.intent(kit.organisation(), operation.name());
+        IntentId id = new IntentId(caller.caller(), intent.number());
+        Optional<CompletableFuture<Bytes>> earlier = recent.find(id, intent);
+        if (earlier.isEmpty()) {
+            IntentCheck.requireInTime(intent.validUntil(), kit.now());
+            requireUnused(id, intent);
+            admit(operation, caller);
+        }
+        Signed<Intent> signed = intents.require(
+                kit.ledger().chainId(),
+                caller.caller(),
+                ServiceLink.await(kit.ledger().state().keys(caller.caller())),
+                intent,
+                write.signatures());
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        Object asked = parse(operation.type(), write.body());
+        return recent.once(
+                id, intent, () -> guarded(operation, caller, () -> carryOut(operation, asked, caller, signed)));
+    }
+
+    /** Both marks are looked for, since a key can become staff between two arrivals. */
+    private void requireUnused(IntentId id, Intent intent) {
+        MarkReceived mark = markOf(id, intent);
+        Optional<Boolean> isSame = kit.query(new EnteredAs(id))
+                .map(intent.request()::equals)
+                .or(() -> kit.query(new ReceivedAs(mark.token())).map(mark.request()::equals));
+        if (isSame.isPresent()) {
+            throw Operation.refusal(isSame.get() ? "AlreadyReceived" : "NumberUsed");
+        }
+    }
+
+    private MarkReceived markOf(IntentId id, Intent intent) {
+        return new MarkReceived(
+                new DossierId(kit.organisation(), kit.secret("kit token " + TypedJson.write(id))),
+                kit.secret("kit request " + TypedJson.write(intent)));
+    }
+
+    /** A write of staff is entered even if it sends nothing else. That of another caller needs a mark only beside an effect. */
+    private Bytes carryOut(Registered operation, Object asked, Caller caller, Signed<Intent> signed) {
+        IntentId id = new IntentId(caller.caller(), signed.statement().number());
+        Set<Hash> seen = new LinkedHashSet<>();
+        List<Hash> named = new ArrayList<>();
+        Supplier<Call<?>> entry = () -> {
+            named.clear();
+            seen.stream().limit(DossierContract.MAX_BATCH).forEach(named::add);
+            return new EnterWrite(signed, List.copyOf(named));
+        };
+        Transactions transactions = new Transactions(
+                kit.link(), Optional.of(caller.isStaff() ? entry : () -> markOf(id, signed.statement())));
+        Filer filer = new Filer(transactions, caller.person().map(person -> id), !caller.isStaff());
+        Bytes answer = run(operation, asked, new SignedRequest(kit, caller, filer), seen);
+        if (caller.isStaff()) {
+            transactions.send(List.of());
+            named.forEach(seen::remove);
+            readings.enter(caller.caller(), operation.name(), seen);
+        }
+        return answer;
+    }
+
+    private Bytes run(Registered operation, Object asked, Request request, Set<Hash> seen) {
+        return kit.seen().into(seen, () -> {
+            try {
+                return Bytes.utf8(TypedJson.write(operation.handler().handle(asked, request)));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    private static <T> T guarded(Registered operation, Caller caller, Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (RuntimeException e) {
+            throw Faults.forCaller(operation.name(), e, caller.isStaff());
+        }
+    }
+
+    private static Object parse(Class<?> type, String json) {
+        try {
+            return TypedJson.read(type, json);
+        } catch (MalformedException e) { // its message names only declared fields
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+}

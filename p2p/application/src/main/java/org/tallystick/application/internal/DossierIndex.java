@@ -1,0 +1,200 @@
+package org.tallystick.application.internal;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.DossierContract.ChangesAfter;
+import org.tallystick.application.DossierContract.Numbered;
+import org.tallystick.application.DossierContract.Verdict;
+import org.tallystick.application.DossierContract.VersionStatus;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Stage;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.internal.TermTable.Cursor;
+import org.tallystick.application.internal.TermTable.TermRow;
+import org.tallystick.application.internal.TermTable.TermUpdate;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+
+/**
+ * Keeps the terms of an organisation's current versions and drafts in SQL. It follows the numbered changes in the contract's state
+ * from a cursor, so it needs no blocks, and builds itself again in an empty database. A row may outlive its version's stage;
+ * readers ask the ledger. Safe for use by several threads.
+ */
+final class DossierIndex {
+    private static final Logger LOG = LoggerFactory.getLogger(DossierIndex.class);
+    private static final int MAX_BATCHES_OF_A_REQUEST = 100;
+    private static final int LOCK_SECONDS = 5;
+
+    private final ServiceLink link;
+    private final Catalogue catalogue;
+    private final VersionReader reader;
+    private final TermTable table;
+    private final SearchTerms terms;
+    private final ReentrantLock advancing = new ReentrantLock(/* fair= */ true);
+    private volatile boolean hasTables;
+    private volatile long behind;
+
+    DossierIndex(String organisation, ServiceLink link, Catalogue catalogue, VersionReader reader, TermTable table) {
+        this.link = link;
+        this.catalogue = catalogue;
+        this.reader = reader;
+        this.table = table;
+        this.terms = new SearchTerms(organisation, link::secret);
+    }
+
+    SearchTerms terms() {
+        return terms;
+    }
+
+    /** How many changes were left at the last look. */
+    long behind() {
+        return behind;
+    }
+
+    /** Returns once all changes that the node has now are indexed, with the number of the last. */
+    long catchUp() {
+        long wanted = link.counters(terms.organisation()).changes();
+        for (int batch = 0; batch < MAX_BATCHES_OF_A_REQUEST; batch++) {
+            if (advance(wanted) >= wanted) {
+                return wanted;
+            }
+        }
+        throw new LedgerBusyException("the index of dossiers is being built; " + behind + " changes are left");
+    }
+
+    /** Indexes one batch unless the cursor has reached a change, and returns the cursor. */
+    long advance(long wanted) {
+        lock();
+        try {
+            if (!hasTables) {
+                table.create();
+                hasTables = true;
+            }
+            Cursor cursor = trustedCursor();
+            long reached = cursor.change() >= wanted ? cursor.change() : indexBatch(cursor);
+            behind = Math.max(0, wanted - reached);
+            return reached;
+        } catch (SQLException e) {
+            throw lost(e);
+        } finally {
+            advancing.unlock();
+        }
+    }
+
+    private void lock() {
+        try {
+            if (!advancing.tryLock(LOCK_SECONDS, TimeUnit.SECONDS)) {
+                throw new LedgerBusyException("the index of dossiers is busy");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LedgerBusyException("the application is closing");
+        }
+    }
+
+    /** A number is never trusted without what it stood for: the kinds may have changed, or the ledger may have lost blocks. */
+    private Cursor trustedCursor() throws SQLException {
+        Optional<Cursor> stored = table.cursor(terms.scope());
+        if (stored.isPresent() && stored.get().equals(cursorAt(stored.get().change()))) {
+            return stored.get();
+        }
+        Cursor start = cursorAt(0);
+        table.reset(terms.scope(), start);
+        return start;
+    }
+
+    private Cursor cursorAt(long change) {
+        String version = link.query(new DossierContract.ChangeOf(new Numbered(terms.organisation(), change)))
+                .map(status -> status.stored().commitment().toHex())
+                .orElse("none");
+        return new Cursor(
+                change,
+                Sha256.hash(Bytes.utf8(version + " " + catalogue.outline())).toHex());
+    }
+
+    private long indexBatch(Cursor from) throws SQLException {
+        TermUpdate update = new TermUpdate();
+        long change = from.change();
+        for (VersionStatus status : link.query(new ChangesAfter(new Numbered(terms.organisation(), change)))) {
+            change++;
+            if (reader.isOpenToUs(status)) {
+                index(status, change == status.stored().position(), update);
+            }
+        }
+        table.apply(terms.scope(), from, cursorAt(change), update);
+        return change;
+    }
+
+    /** The status is that of now, and a version never returns to an earlier stage; so what has no use now is left out for good. */
+    private void index(VersionStatus status, boolean isFiling, TermUpdate update) {
+        Stage stage = VersionReader.stageOf(status);
+        if (stage == Stage.DRAFT || stage == Stage.CURRENT) {
+            readable(status).ifPresent(version -> {
+                if (isFiling) {
+                    addTerms(version, status.stored().position(), update);
+                } else {
+                    update.removeTerm(
+                            terms.ofDrafts(version.value().getClass()),
+                            status.stored().position());
+                }
+            });
+        } else if (!isFiling) {
+            update.removeVersion(status.stored().commitment());
+        }
+        if (status.stored().verdict() == Verdict.ACCEPTED && status.stored().base() > 0) {
+            reader.status(status.id().dossier(), status.stored().base())
+                    .ifPresent(base -> update.removeVersion(base.stored().commitment()));
+        }
+    }
+
+    /** One version that does not fit its kind must not stop all searching. */
+    private Optional<Version<Record>> readable(VersionStatus status) {
+        try {
+            return reader.parse(status);
+        } catch (MalformedException e) {
+            LOG.warn("{} is left out of the index: {}", status.id(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void addTerms(Version<Record> version, long filing, TermUpdate update) {
+        Kind<Record> kind = catalogue.of(version.value().getClass());
+        Set<String> all = terms.all(kind, version.value());
+        if (version.stage() == Stage.DRAFT) {
+            all.add(terms.ofDrafts(kind.type()));
+        }
+        String scope = terms.scope();
+        all.forEach(term ->
+                update.add(new TermRow(term, filing, version.id(), version.number()), version.commitment(), scope));
+    }
+
+    List<TermRow> rows(String term, List<String> alsoTerms, long after, int max) {
+        try {
+            return table.rows(term, alsoTerms, after, max);
+        } catch (SQLException e) {
+            throw lost(e);
+        }
+    }
+
+    List<TermRow> rows(List<String> anyTerms) {
+        try {
+            return table.rows(anyTerms);
+        } catch (SQLException e) {
+            throw lost(e);
+        }
+    }
+
+    private LedgerBusyException lost(SQLException fault) {
+        hasTables = false; // they may have been dropped
+        return Database.busy(fault);
+    }
+}

@@ -1,0 +1,236 @@
+package org.tallystick.application.internal;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.DossierContract.DossierHead;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.HeadOf;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.DossierContract.VersionStatus;
+import org.tallystick.application.DossierContract.WhileCurrent;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Page;
+import org.tallystick.application.Dossiers.Stage;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.internal.TermTable.TermRow;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * The {@link Dossiers} of one organisation.
+ *
+ * @param index empty for an organisation whose dossiers this node does not search
+ */
+record DossierStore(
+        String organisation,
+        ServiceLink link,
+        Catalogue catalogue,
+        VersionReader reader,
+        SeenDossiers seen,
+        Optional<DossierIndex> index)
+        implements Dossiers {
+    private static final int MAX_SEARCH_WORDS = 8;
+
+    DossierId idOf(Hash id) {
+        return new DossierId(organisation, id);
+    }
+
+    @Override
+    public <T> Optional<Version<T>> find(Hash id, Class<T> kind) {
+        return peek(id, 0, kind).map(this::shown);
+    }
+
+    @Override
+    public <T> Optional<Version<T>> version(Hash id, int number, Class<T> kind) {
+        return number < 1 ? Optional.empty() : peek(id, number, kind).map(this::shown);
+    }
+
+    /** Reads a version without an entry in the journal; the current one for 0. */
+    @SuppressWarnings("unchecked")
+    <T> Optional<Version<T>> peek(Hash id, int number, Class<T> kind) {
+        return reader.status(idOf(id), number)
+                .flatMap(reader::read)
+                .filter(version -> kind.isInstance(version.value()))
+                .map(version -> (Version<T>) version);
+    }
+
+    <T> Version<T> shown(Version<T> version) {
+        if (!catalogue.of(version.value().getClass()).isListed()) {
+            seen.note(version.id());
+        }
+        return version;
+    }
+
+    private int filed(Hash id) {
+        return link.query(new HeadOf(idOf(id))).map(DossierHead::filed).orElse(0);
+    }
+
+    @Override
+    public <T> Optional<Version<T>> draftOf(Hash id, Class<T> kind) {
+        return peek(id, filed(id), kind)
+                .filter(version -> version.stage() == Stage.DRAFT)
+                .map(this::shown);
+    }
+
+    @Override
+    public <T> List<Version<T>> history(Hash id, Class<T> kind) {
+        return IntStream.iterate(filed(id), number -> number > 0, number -> number - 1)
+                .limit(MAX_PAGE)
+                .mapToObj(number -> peek(id, number, kind))
+                .flatMap(Optional::stream)
+                .filter(version -> version.stage() == Stage.CURRENT || version.stage() == Stage.REPLACED)
+                .map(this::shown)
+                .toList();
+    }
+
+    @Override
+    public Bytes file(Version<?> version) {
+        return reader.file(shown(version).commitment()).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    @Override
+    public <T> List<Version<T>> lookup(Index<T> by, Object value) {
+        Page<T> page = lookup(by, value, 0, MAX_PAGE);
+        if (page.next().isPresent()) {
+            throw new IllegalStateException("more than " + MAX_PAGE + " dossiers share a value of " + by.name());
+        }
+        return page.versions();
+    }
+
+    @Override
+    public <T> Page<T> lookup(Index<T> by, Object value, long after, int max) {
+        catalogue.requireKept(by);
+        return page(by.type(), searchable().terms().ofValue(by, value), Stage.CURRENT, after, max);
+    }
+
+    @Override
+    public <T extends Record> Page<T> all(Class<T> kind, long after, int max) {
+        return page(kind, searchable().terms().ofKind(catalogue.of(kind).type()), Stage.CURRENT, after, max);
+    }
+
+    @Override
+    public <T extends Record> Page<T> drafts(Class<T> kind, long after, int max) {
+        return page(kind, searchable().terms().ofDrafts(catalogue.of(kind).type()), Stage.DRAFT, after, max);
+    }
+
+    private <T> Page<T> page(Class<T> kind, String term, Stage stage, long after, int max) {
+        requirePageSize(max);
+        searchable().catchUp();
+        List<Version<T>> found = new ArrayList<>();
+        long position = after;
+        List<TermRow> rows;
+        do {
+            rows = searchable().rows(term, List.of(), position, max + 1);
+            for (TermRow row : rows) {
+                Optional<Version<T>> version = inStage(row, stage, kind);
+                if (version.isPresent() && found.size() == max) {
+                    return new Page<>(found, Optional.of(position));
+                }
+                version.map(this::shown).ifPresent(found::add);
+                position = row.filing();
+            }
+        } while (rows.size() > max);
+        return new Page<>(found, Optional.empty());
+    }
+
+    /** Asks for the stage first, so that no attachment is opened in vain. */
+    private <T> Optional<Version<T>> inStage(TermRow row, Stage stage, Class<T> kind) {
+        return reader.status(idOf(row.dossier()), row.version())
+                .filter(status -> VersionReader.stageOf(status) == stage)
+                .flatMap(status -> peek(row.dossier(), row.version(), kind));
+    }
+
+    @Override
+    public <T extends Record> List<Version<T>> search(Class<T> type, String text, int max) {
+        requirePageSize(max);
+        List<String> wanted =
+                Words.of(List.of(text)).stream().limit(MAX_SEARCH_WORDS).toList();
+        if (wanted.isEmpty()) {
+            return all(type, 0, max).versions();
+        }
+        Kind<T> kind = catalogue.of(type);
+        searchable().catchUp();
+        Map<Hash, Version<T>> found = new LinkedHashMap<>();
+        for (List<String> terms : List.of(wholeWords(type, wanted), beginnings(type, wanted))) {
+            for (TermRow row : searchable().rows(terms.get(0), terms.subList(1, terms.size()), 0, MAX_PAGE)) {
+                if (found.size() < max && !found.containsKey(row.dossier())) {
+                    inStage(row, Stage.CURRENT, type)
+                            .filter(version -> Words.match(
+                                    wanted, Words.of(kind.searchable().apply(version.value()))))
+                            .ifPresent(version -> found.put(version.id(), shown(version)));
+                }
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    private List<String> wholeWords(Class<?> kind, List<String> words) {
+        return words.stream()
+                .map(word -> searchable().terms().ofWord(kind, word))
+                .toList();
+    }
+
+    /** The longest indexed beginning of each word that has one. The values themselves decide afterwards. */
+    private List<String> beginnings(Class<?> kind, List<String> words) {
+        List<String> terms = words.stream()
+                .map(Words::prefixes)
+                .filter(prefixes -> !prefixes.isEmpty())
+                .map(prefixes -> searchable().terms().ofPrefix(kind, prefixes.get(prefixes.size() - 1)))
+                .toList();
+        return terms.isEmpty() ? wholeWords(kind, words) : terms;
+    }
+
+    private static void requirePageSize(int max) {
+        if (max < 1 || max > MAX_PAGE) {
+            throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " versions, not " + max);
+        }
+    }
+
+    DossierIndex searchable() {
+        return index.orElseThrow(
+                () -> new IllegalStateException("this node has no index of the dossiers of " + organisation));
+    }
+
+    /** The full term is that of the shelf without a guard, so the governors set it in one place. */
+    @Override
+    public Step adoption(Version<?> draft) {
+        Operation.require(draft.stage() == Stage.DRAFT, "NoDraft");
+        Shelf unguarded = Shelf.of(catalogue.of(draft.value().getClass()).isListed(), false);
+        int days = link.query(new AttachmentRecords.RulesOf(unguarded.dataClass(organisation)))
+                .days();
+        return Step.of(
+                new Adopt(new VersionId(idOf(draft.id()), draft.number()), draft.commitment()),
+                new AttachmentRecords.KeepUntil(draft.commitment(), link.now().plus(Duration.ofDays(days))));
+    }
+
+    @Override
+    public Call<?> whileCurrent(Version<?> version) {
+        return new WhileCurrent(new VersionId(idOf(version.id()), version.number()));
+    }
+
+    @Override
+    public List<Step> erasure(List<Hash> ids) {
+        ErasureSteps steps = new ErasureSteps();
+        for (Hash id : new LinkedHashSet<>(ids)) {
+            List<VersionStatus> versions = IntStream.rangeClosed(1, filed(id))
+                    .mapToObj(number -> reader.status(idOf(id), number).orElseThrow())
+                    .toList();
+            steps.add(versions);
+        }
+        return steps.steps();
+    }
+}

@@ -1,0 +1,174 @@
+package org.tallystick.application.internal;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.DossierContract.Discard;
+import org.tallystick.application.DossierContract.FileVersion;
+import org.tallystick.application.DossierContract.IntentId;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.DossierContract.VersionStatus;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Stage;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.internal.TermTable.TermRow;
+import org.tallystick.contract.Call;
+import org.tallystick.model.Hash;
+
+/**
+ * Files versions of the organisation's own dossiers. All is checked before any byte is stored. Safe for use by several threads.
+ *
+ * <p>A unique value cannot race. In this process a lock covers it from the check until the filing is final. Against other processes,
+ * and against a filing of this one whose outcome is unknown, the contract checks the session.
+ */
+final class Filing {
+    private static final int VERSIONS_PER_TRANSACTION = 16;
+
+    /** For whom something is filed: staff under their entered request, another caller, or the service itself. */
+    record Filer(Transactions transactions, Optional<IntentId> entered, boolean isOutsider) {}
+
+    /** An edit that has been checked against its kind and its dossier. */
+    private record Checked(Edit<?> edit, Shelf shelf, Sheet sheet, int base, Map<String, String> uniqueTerms) {}
+
+    private final DossierStore store;
+    private final TermLocks locks = new TermLocks();
+    private volatile Hash session = Secrets.random();
+
+    Filing(DossierStore store) {
+        this.store = store;
+    }
+
+    /** Files edits of different dossiers. {@code with} stands in the transaction of the first. */
+    <T extends Record> List<Version<T>> file(Filer filer, List<Edit<T>> edits, boolean asDrafts, List<Call<?>> with) {
+        List<Checked> checked =
+                edits.stream().map(edit -> check(edit, asDrafts, filer)).toList();
+        if (edits.stream().map(Edit::id).distinct().count() < edits.size()) {
+            throw new IllegalArgumentException("a dossier stands twice among the edits");
+        }
+        Map<String, String> uniqueTerms = new HashMap<>();
+        for (Checked one : checked) {
+            one.uniqueTerms()
+                    .forEach((term, index) ->
+                            Operation.require(uniqueTerms.put(term, index) == null, "AlreadyInUse", "index", index));
+        }
+        List<Integer> numbers = locks.holding(uniqueTerms.keySet(), () -> send(filer, checked, uniqueTerms, with));
+        List<Version<T>> versions = new ArrayList<>();
+        for (int i = 0; i < edits.size(); i++) {
+            versions.add(filed(edits.get(i), numbers.get(i)));
+        }
+        return versions;
+    }
+
+    private <T extends Record> Checked check(Edit<T> edit, boolean asDraft, Filer filer) {
+        Kind<T> kind = store.catalogue().of(edit.value().getClass());
+        if (kind.isGuarded() != asDraft) {
+            throw new IllegalArgumentException(
+                    kind.type().getSimpleName() + (asDraft ? " is not guarded; file it" : " is guarded; draft it"));
+        }
+        Operation.require(!asDraft || !filer.isOutsider() || kind.isSelfRegistered(), "NotAllowed");
+        Optional<VersionStatus> current = store.reader().status(store.idOf(edit.id()), 0);
+        int base = current.map(status -> status.id().number()).orElse(0);
+        boolean isGone = current.filter(store.reader()::isKept).isEmpty();
+        boolean isNext =
+                edit.base() == base && store.peek(edit.id(), base, kind.type()).isPresent();
+        Operation.require(isGone ? edit.base() == 0 : isNext, "Overtaken");
+        return new Checked(
+                edit,
+                Catalogue.shelfOf(kind),
+                Catalogue.sheetOf(edit),
+                base,
+                store.searchable().terms().unique(kind, edit.value()));
+    }
+
+    private List<Integer> send(
+            Filer filer, List<Checked> checked, Map<String, String> uniqueTerms, List<Call<?>> with) {
+        Hash own = session;
+        long stamp = store.reader().stamp();
+        Optional<Long> seen = uniqueTerms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(store.searchable().catchUp());
+        List<Call<?>> discards = seen.isEmpty() ? List.of() : displacedDrafts(filer, checked, uniqueTerms);
+        List<FileVersion> calls = checked.stream()
+                .map(one -> new FileVersion(
+                        one.sheet()
+                                .shelved(
+                                        one.shelf(),
+                                        store.idOf(one.edit().id()),
+                                        one.edit().file()),
+                        one.base(),
+                        own,
+                        seen,
+                        filer.entered()))
+                .toList();
+        List<Integer> numbers;
+        try {
+            filer.transactions().sendEach(Chunks.of(discards, Clerk.MAX_TOGETHER), reason -> false);
+            numbers = numbersOf(filer, calls, with);
+        } catch (LedgerBusyException e) {
+            session = Secrets.random(); // it may still become final, unseen by the next check
+            throw e;
+        }
+        for (int i = 0; i < calls.size(); i++) {
+            Hash commitment = calls.get(i).shelved().sheet().commitment();
+            store.reader().remember(commitment, checked.get(i).sheet(), stamp);
+        }
+        return numbers;
+    }
+
+    private static List<Integer> numbersOf(Filer filer, List<FileVersion> calls, List<Call<?>> with) {
+        if (calls.size() == 1) {
+            List<Call<?>> together = new ArrayList<>(calls);
+            together.addAll(with);
+            return List.of((Integer) filer.transactions().send(together).get(0));
+        }
+        return filer.transactions().sendEach(Chunks.of(calls, VERSIONS_PER_TRANSACTION), reason -> false).stream()
+                .flatMap(List::stream)
+                .map(Integer.class::cast)
+                .toList();
+    }
+
+    /** Refuses a value that another dossier has. Staff may take it from a draft; the calls that discard these are returned. */
+    private List<Call<?>> displacedDrafts(Filer filer, List<Checked> checked, Map<String, String> uniqueTerms) {
+        Set<Hash> edited = checked.stream().map(one -> one.edit().id()).collect(Collectors.toSet());
+        boolean isStaff = filer.entered().isPresent();
+        Set<Call<?>> discards = new LinkedHashSet<>();
+        for (TermRow row : store.searchable().rows(List.copyOf(uniqueTerms.keySet()))) {
+            Optional<VersionStatus> other = edited.contains(row.dossier())
+                    ? Optional.empty()
+                    : store.reader()
+                            .status(store.idOf(row.dossier()), row.version())
+                            .filter(store.reader()::isKept);
+            Stage stage = other.map(VersionReader::stageOf).orElse(Stage.DISCARDED);
+            if (stage == Stage.DRAFT && isStaff) {
+                discards.add(new Discard(other.orElseThrow().id()));
+            } else if (stage == Stage.DRAFT || stage == Stage.CURRENT) {
+                Hash dossier = isStaff ? row.dossier() : null;
+                throw Operation.refusal("AlreadyInUse", "index", uniqueTerms.get(row.term()), "dossier", dossier);
+            }
+        }
+        return List.copyOf(discards);
+    }
+
+    private <T extends Record> Version<T> filed(Edit<T> edit, int number) {
+        VersionStatus status =
+                store.reader().status(store.idOf(edit.id()), number).orElseThrow();
+        return new Version<>(
+                edit.id(),
+                number,
+                status.stored().commitment(),
+                status.stored().at(),
+                VersionReader.stageOf(status),
+                edit.file().size() > 0,
+                edit.value());
+    }
+}

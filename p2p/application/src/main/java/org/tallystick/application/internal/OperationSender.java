@@ -1,0 +1,123 @@
+package org.tallystick.application.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.LedgerException;
+
+/** Posts operations to a gateway with a reader's token, again and again until there is an answer. Safe for use by several threads. */
+public final class OperationSender {
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int TIMEOUT_MILLIS = 70_000;
+    private static final int MAX_ANSWER_BYTES = 4 << 20;
+    private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
+    private static final Duration TOKEN_MARGIN = Duration.ofMinutes(1);
+    private static final int UNPROCESSABLE_CONTENT = 422;
+
+    /** Behind, over budget, a proxy without its server, busy, and timed out. */
+    private static final Set<Integer> WORTH_REPEATING = Set.of(409, 429, 502, 503, 504);
+
+    private record ProblemDocument(String reason, String detail, Optional<Map<String, Object>> values) {}
+
+    private final URI gateway;
+    private final Clock clock;
+    private final Function<Instant, ReaderStatement> signIn;
+    private ReaderStatement statement; // guarded by this
+
+    /** With a function that signs a reader's statement until a time. */
+    public OperationSender(URI gateway, Clock clock, Function<Instant, ReaderStatement> signIn) {
+        this.gateway = gateway;
+        this.clock = clock;
+        this.signIn = signIn;
+    }
+
+    /** Asks until there is a value, with pauses that grow and add up to three minutes. */
+    public static <T> T until(String what, Supplier<Optional<T>> attempt) {
+        long pause = FIRST_PAUSE.toNanos();
+        for (long waited = 0;
+                waited < PATIENCE.toNanos() && !Thread.currentThread().isInterrupted();
+                waited += pause) {
+            Optional<T> value = attempt.get();
+            if (value.isPresent()) {
+                return value.get();
+            }
+            LockSupport.parkNanos(pause);
+            pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos());
+        }
+        throw new LedgerBusyException("waited in vain for " + what);
+    }
+
+    /** The JSON of the answer. */
+    public String post(String operation, String json) {
+        return until("an answer to " + operation, () -> {
+            try {
+                return once(operation, Bytes.utf8(json));
+            } catch (IOException away) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    private Optional<String> once(String operation, Bytes json) throws IOException {
+        URI target = URI.create(gateway.toString().replaceAll("/+$", "") + "/app/" + operation);
+        HttpURLConnection http = (HttpURLConnection) target.toURL().openConnection(Proxy.NO_PROXY);
+        http.setConnectTimeout(TIMEOUT_MILLIS);
+        http.setReadTimeout(TIMEOUT_MILLIS);
+        http.setInstanceFollowRedirects(false);
+        http.setRequestProperty("authorization", "Bearer " + token());
+        http.setRequestProperty("content-type", "application/json");
+        http.setDoOutput(true);
+        http.getOutputStream().write(json.toArray());
+        int status = http.getResponseCode();
+        try (InputStream in =
+                status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+            String text = in == null ? "" : new String(in.readNBytes(MAX_ANSWER_BYTES + 1), StandardCharsets.UTF_8);
+            if (status != HttpURLConnection.HTTP_OK && !WORTH_REPEATING.contains(status)) {
+                throw faultOf(status, text);
+            }
+            return status == HttpURLConnection.HTTP_OK ? Optional.of(text) : Optional.empty();
+        }
+    }
+
+    private static RuntimeException faultOf(int status, String text) {
+        try {
+            ProblemDocument problem = TypedJson.readStored(ProblemDocument.class, text);
+            if (status == UNPROCESSABLE_CONTENT) {
+                return new OperationRejectedException(
+                        problem.reason(), problem.values().orElse(Map.of()));
+            }
+            return status == HttpURLConnection.HTTP_BAD_REQUEST
+                    ? new IllegalArgumentException(problem.detail())
+                    : new LedgerException("status " + status + ", " + problem.reason() + ": " + problem.detail());
+        } catch (MalformedException e) {
+            return new LedgerException("the status " + status + " does not come from a gateway", e);
+        }
+    }
+
+    private synchronized String token() {
+        Instant now = clock.instant();
+        if (statement == null || statement.until().isBefore(now.plus(TOKEN_MARGIN))) {
+            statement = signIn.apply(now.plus(TOKEN_LIFETIME));
+        }
+        return statement.token();
+    }
+}

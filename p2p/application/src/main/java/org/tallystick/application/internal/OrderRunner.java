@@ -1,0 +1,62 @@
+package org.tallystick.application.internal;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.CallResult;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.Orders.Standing;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.model.Hash;
+
+/**
+ * Carries out the approved orders of the service's organisation. It keeps nothing itself: the ledger says which step is next, and
+ * which orders are not closed. So it goes on after a crash or a takeover, and two of them do no harm. For one thread.
+ */
+record OrderRunner(RunningKit kit, OrderStore orders) {
+    /** A small order waits for at most this many steps of a large one. */
+    private static final int STEPS_PER_TURN = 1_000;
+
+    /** Gives each order a turn. An order that fails does not hold up the others; the first fault is thrown at the end. */
+    boolean turn() {
+        boolean hasMoved = false;
+        Optional<RuntimeException> fault = Optional.empty();
+        for (Hash order : orders.followed()) {
+            try {
+                hasMoved |= advance(order);
+            } catch (RuntimeException e) {
+                fault = fault.or(() -> Optional.of(e));
+            }
+        }
+        if (fault.isPresent() && !hasMoved) {
+            throw fault.get();
+        }
+        return hasMoved;
+    }
+
+    private boolean advance(Hash order) {
+        Standing standing = orders.summary(order).map(Summary::state).orElse(Standing.EXPIRED);
+        if (standing == Standing.APPROVED) {
+            return orders.content(order).map(this::runSteps).orElse(false);
+        } else if (standing.hasEnded()) {
+            Clerk clerk = ServiceClerk.ofTask(kit);
+            orders.content(order)
+                    .ifPresent(content -> kit.orderKind(content.summary().kind())
+                            .ifPresent(kind -> kind.onEnded().accept(content, clerk)));
+            clerk.call(new DossierContract.CloseOrder(new DossierId(kit.organisation(), order)));
+            return true;
+        }
+        return false;
+    }
+
+    private boolean runSteps(OrderContent order) {
+        List<Run> runs = ApprovalsContract.runsOf(order.summary().order(), order.steps());
+        int next = order.summary().done() + order.summary().failed();
+        List<Run> turn = runs.subList(next, Math.min(runs.size(), next + STEPS_PER_TURN));
+        ServiceLink.await(kit.link().client().callInOrder(turn)).forEach(CallResult::resultOrThrow);
+        return true;
+    }
+}

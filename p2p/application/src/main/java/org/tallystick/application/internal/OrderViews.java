@@ -1,0 +1,188 @@
+package org.tallystick.application.internal;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.KitOperations.CallPage;
+import org.tallystick.application.KitOperations.CallView;
+import org.tallystick.application.KitOperations.FailureView;
+import org.tallystick.application.KitOperations.OrderCalls;
+import org.tallystick.application.KitOperations.OrderView;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.KitOperations.ShowSteps;
+import org.tallystick.application.KitOperations.StepPage;
+import org.tallystick.application.KitOperations.StepView;
+import org.tallystick.application.KitOperations.VersionChange;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.Standing;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
+import org.tallystick.contract.batch.BatchContract.Part;
+import org.tallystick.model.Hash;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.ValueJson;
+
+/** Shows an order. All of it is derived from the calls that were checked against its hash. */
+record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes) {
+    private static final Logger LOG = LoggerFactory.getLogger(OrderViews.class);
+    private static final int STEPS_PER_PAGE = 50;
+    private static final int CALL_BYTES_PER_PAGE = 1 << 19;
+    private static final int BYTES_BESIDE_A_CALL = 32;
+
+    OrderView show(ShowOrder asked) {
+        Optional<OrderContent> found = orders.content(asked.order());
+        if (found.isEmpty()) {
+            Summary summary = orders.summary(asked.order()).orElseThrow(() -> Operation.refusal("NotFound"));
+            return new OrderView(summary, false, Optional.empty(), List.of(), 0, 0, Map.of(), List.of());
+        }
+        OrderContent order = found.get();
+        List<Part> calls =
+                order.steps().stream().flatMap(step -> step.calls().stream()).toList();
+        CallTotals totals = new CallTotals();
+        calls.forEach(call -> totals.add(call.contract(), decoded(call)));
+        List<VersionChange> adopted = unseen(() ->
+                calls.stream().flatMap(call -> changeOf(order, call).stream()).toList());
+        Map<String, Integer> fields = new TreeMap<>();
+        adopted.forEach(change -> changedFields(change).forEach(field -> fields.merge(field, 1, Integer::sum)));
+        int created = (int) adopted.stream().filter(VersionChange::isNew).count();
+        Optional<Long> number = Optional.of(order.filed().statement().number())
+                .filter(unused -> order.summary().state() == Standing.DRAFT);
+        return new OrderView(
+                order.summary(),
+                true,
+                number,
+                totals.totals(),
+                created,
+                adopted.size() - created,
+                fields,
+                notes(order));
+    }
+
+    /** Counting shows nobody's data, so it is not entered in the journal. */
+    private <T> T unseen(Supplier<T> counting) {
+        return kit.seen().into(new HashSet<>(), counting);
+    }
+
+    private static List<String> changedFields(VersionChange change) {
+        return change.isNew()
+                ? List.of()
+                : change.fields().stream().map(Differences::fieldOf).distinct().toList();
+    }
+
+    /** A fault in the application's sentences must neither hide the order nor pass for "no warnings". */
+    private List<Note> notes(OrderContent order) {
+        try {
+            return kit.orderKind(order.summary().kind())
+                    .map(kind -> kind.notes().apply(order))
+                    .orElse(List.of());
+        } catch (LedgerBusyException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.warn("the notes of the order {} failed", order.summary().order(), Faults.withoutMessages(e));
+            return List.of(Note.warning("NotesUnavailable"));
+        }
+    }
+
+    StepPage steps(ShowSteps asked) {
+        OrderContent order = require(asked.order());
+        List<StepView> page = new ArrayList<>();
+        for (int index = Math.max(0, asked.from()); index < order.steps().size(); index++) {
+            if (isWanted(order, index, asked)) {
+                if (page.size() == STEPS_PER_PAGE) {
+                    return new StepPage(page, Optional.of(index));
+                }
+                List<CallView> calls = order.steps().get(index).calls().stream()
+                        .map(call -> viewOf(order, call))
+                        .toList();
+                page.add(new StepView(
+                        index, calls, order.hasRun(index), order.failure(index).map(this::viewOf)));
+            }
+        }
+        return new StepPage(page, Optional.empty());
+    }
+
+    private boolean isWanted(OrderContent order, int index, ShowSteps asked) {
+        List<Part> calls = order.steps().get(index).calls();
+        Predicate<String> makes = name -> calls.stream()
+                .flatMap(call -> decoded(call).stream())
+                .anyMatch(call -> call.type().name().equals(name));
+        Predicate<String> alters = field -> unseen(() -> calls.stream()
+                .flatMap(call -> changeOf(order, call).stream())
+                .anyMatch(change -> changedFields(change).contains(field)));
+        return (!asked.failed().orElse(false) || order.failure(index).isPresent())
+                && asked.call().stream().allMatch(makes)
+                && asked.field().stream().allMatch(alters);
+    }
+
+    private CallView viewOf(OrderContent order, Part call) {
+        Optional<RecordValue> value = decoded(call);
+        return new CallView(
+                call.contract(),
+                call.call(),
+                value.map(record -> record.type().name()).orElse(""),
+                value.map(record -> ValueJson.write(record.type(), record)),
+                changeOf(order, call));
+    }
+
+    private Optional<VersionChange> changeOf(OrderContent order, Part call) {
+        return order.as(call, Adopt.class).flatMap(adopt -> changes.of(adopt.version()));
+    }
+
+    private FailureView viewOf(StepFailure failure) {
+        Map<String, String> text = new TreeMap<>();
+        decoderOf(failure.contract()).ifPresent(decoder -> {
+            try {
+                for (String language : Faults.LANGUAGES) {
+                    text.put(language, decoder.schema().describe(decoder.reason(failure.reverted()), language));
+                }
+            } catch (MalformedException e) {
+                text.clear(); // a reason of the ledger itself has only its code
+            }
+        });
+        return new FailureView(failure.call(), failure.code(), text);
+    }
+
+    private Optional<RecordValue> decoded(Part call) {
+        Optional<SchemaDecoder> decoder = decoderOf(call.contract());
+        try {
+            return decoder.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(decoder.get().call(call.call()));
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<SchemaDecoder> decoderOf(String contract) {
+        return Optional.ofNullable(kit.ledger().state().schemas().get(contract));
+    }
+
+    CallPage calls(OrderCalls asked) {
+        List<ApprovalsContract.Step> steps = require(asked.order()).steps();
+        int from = Math.min(Math.max(0, asked.from()), steps.size());
+        int to = from;
+        for (int bytes = 0; to < steps.size() && bytes < CALL_BYTES_PER_PAGE; to++) {
+            bytes += steps.get(to).calls().stream()
+                    .mapToInt(call -> call.call().size() + BYTES_BESIDE_A_CALL)
+                    .sum();
+        }
+        return new CallPage(steps.subList(from, to), to < steps.size() ? Optional.of(to) : Optional.empty());
+    }
+
+    private OrderContent require(Hash order) {
+        return orders.content(order).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+}

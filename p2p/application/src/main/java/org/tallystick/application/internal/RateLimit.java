@@ -1,0 +1,37 @@
+package org.tallystick.application.internal;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.model.AccountId;
+
+/** Counts the calls of one operation in each minute: of all keys together, and of each key. Safe for use by several threads. */
+final class RateLimit {
+    private static final int SHARES = 10;
+    private static final long MINUTE_MILLIS = 60_000;
+
+    private final int perMinute;
+    private final Map<AccountId, Integer> byCaller = new HashMap<>(); // at most perMinute entries
+    private long minute;
+    private int total;
+
+    RateLimit(int perMinute) {
+        this.perMinute = perMinute;
+    }
+
+    /** Counts a call, or throws {@link LedgerBusyException}. A refused call counts for nothing. */
+    synchronized void admit(AccountId caller, Instant now) {
+        long present = Math.floorDiv(now.toEpochMilli(), MINUTE_MILLIS);
+        if (present != minute) {
+            minute = present;
+            total = 0;
+            byCaller.clear();
+        }
+        if (total >= perMinute || byCaller.getOrDefault(caller, 0) >= perMinute / SHARES) {
+            throw new LedgerBusyException("this is asked too often; try again in a minute");
+        }
+        total++;
+        byCaller.merge(caller, 1, Integer::sum);
+    }
+}

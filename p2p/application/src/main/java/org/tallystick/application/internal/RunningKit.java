@@ -1,0 +1,196 @@
+package org.tallystick.application.internal;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerState;
+import org.tallystick.api.QueryResult;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Orders;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Staff;
+import org.tallystick.application.Staff.StaffName;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** The {@link Kit} of one node, and the parts behind it. */
+final class RunningKit implements Kit {
+    private final ServiceLink link;
+    private final String responsible;
+    private final Supplier<URI> address;
+    private final SqlLists lists;
+    private final Catalogue catalogue = new Catalogue();
+    private final SeenDossiers seen = new SeenDossiers();
+    private final VersionReader reader;
+    private final Filing filing;
+
+    // These three are filled before the node starts, and only read afterwards.
+    private final Map<String, DossierIndex> indexes = new TreeMap<>();
+    private final Map<String, OrderStore> orders = new TreeMap<>();
+    private final Map<String, OrderKind> orderKinds = new TreeMap<>();
+
+    RunningKit(ServiceLink link, String responsible, Supplier<URI> address, SqlLists lists) {
+        this.link = link;
+        this.responsible = responsible;
+        this.address = address;
+        this.lists = lists;
+        this.reader = new VersionReader(link, catalogue);
+        TermTable table = new TermTable(lists.database());
+        for (String organisation : List.of(link.organisation(), responsible)) {
+            indexes.put(organisation, new DossierIndex(organisation, link, catalogue, reader, table));
+            orders.put(organisation, new OrderStore(this, organisation));
+        }
+        this.filing = new Filing(dossiersOf(link.organisation()));
+        catalogue.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
+        catalogue.add(Kind.of(FiledOrder.class).listed());
+    }
+
+    @Override
+    public String organisation() {
+        return link.organisation();
+    }
+
+    @Override
+    public String responsible() {
+        return responsible;
+    }
+
+    @Override
+    public AccountId service() {
+        return link.account();
+    }
+
+    @Override
+    public URI address() {
+        return address.get();
+    }
+
+    @Override
+    public Ledger ledger() {
+        return link.ledger();
+    }
+
+    @Override
+    public <R> R query(Query<R> query) {
+        return link.query(query);
+    }
+
+    @Override
+    public Instant now() {
+        return link.now();
+    }
+
+    @Override
+    public boolean hasRole(AccountId account, String role) {
+        LedgerState state = ledger().state();
+        ContractCodec access = state.codec(AccessContract.RequireRole.class);
+        Bytes question =
+                access.encode(new AccessContract.RequireRole(account, role, organisation(), Amount.ZERO, now()));
+        return ServiceLink.await(state.query(access.id(), question)) instanceof QueryResult.Answer;
+    }
+
+    @Override
+    public Optional<Hash> personOf(AccountId key) {
+        return query(new ApprovalsContract.PersonOf(organisation(), key));
+    }
+
+    Staff staff(String organisation, Hash person) {
+        return new Staff(
+                person,
+                dossiersOf(organisation)
+                        .find(person, StaffName.class)
+                        .map(version -> version.value().name())
+                        .orElse(""));
+    }
+
+    @Override
+    public Hash secret(String use) {
+        return link.secret(use);
+    }
+
+    @Override
+    public Dossiers dossiers() {
+        return dossiersOf(responsible);
+    }
+
+    @Override
+    public DossierStore dossiersOf(String organisation) {
+        return new DossierStore(
+                organisation, link, catalogue, reader, seen, Optional.ofNullable(indexes.get(organisation)));
+    }
+
+    @Override
+    public Orders orders() {
+        return ordersOf(responsible);
+    }
+
+    OrderStore ordersOf(String organisation) {
+        return orders.get(organisation);
+    }
+
+    @Override
+    public SqlLists lists() {
+        return lists;
+    }
+
+    void add(OrderKind kind) {
+        if (!kind.name().matches("[A-Za-z0-9._-]{1,48}")) {
+            throw new IllegalArgumentException(
+                    "a kind of order has 1 to 48 letters, digits and ._-, not " + kind.name());
+        }
+        if (kind.openFor().toMillis() <= 0 || kind.openFor().compareTo(ApprovalsContract.MAX_OPEN) > 0) {
+            throw new IllegalArgumentException("an order stays open for at most " + ApprovalsContract.MAX_OPEN);
+        }
+        if (orderKinds.putIfAbsent(kind.name(), kind) != null) {
+            throw new IllegalArgumentException("there is a kind of order with the name " + kind.name() + " already");
+        }
+    }
+
+    Optional<OrderKind> orderKind(String name) {
+        return Optional.ofNullable(orderKinds.get(name));
+    }
+
+    void requireKept(OrderKind kind) {
+        if (!orderKinds.containsKey(kind.name())) {
+            throw new IllegalArgumentException(kind.name() + " is no kind of order; give it to Definition.order");
+        }
+    }
+
+    ServiceLink link() {
+        return link;
+    }
+
+    Catalogue catalogue() {
+        return catalogue;
+    }
+
+    SeenDossiers seen() {
+        return seen;
+    }
+
+    VersionReader reader() {
+        return reader;
+    }
+
+    Filing filing() {
+        return filing;
+    }
+
+    Collection<DossierIndex> indexes() {
+        return indexes.values();
+    }
+}

@@ -1,0 +1,53 @@
+package org.tallystick.application.internal;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.Lists;
+import org.tallystick.model.SafeText;
+import org.tallystick.projection.SqlProjection;
+
+/** {@link Lists} over the projection's database. */
+record SqlLists(ServiceLink link, SqlProjection projection, Database database) implements Lists {
+    private static final Logger LOG = LoggerFactory.getLogger(SqlLists.class);
+    private static final Duration POLL = Duration.ofMillis(10);
+    private static final int MAX_POLLS = 1_000;
+
+    /** The classes of SQL states for wrong data, wrong syntax or names, and H2's own for wrong arguments. */
+    private static final List<String> AUTHORS_FAULTS = List.of("22", "42", "9001");
+
+    @Override
+    public <T> List<T> select(String sql, RowMapper<T> mapper, Object... arguments) {
+        awaitHeight(link.ledger().head().height());
+        try {
+            return database.read(connection -> Database.select(connection, sql, mapper, arguments));
+        } catch (SQLException e) {
+            if (AUTHORS_FAULTS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
+                LOG.warn("a query is wrong: {}", SafeText.line(e.getMessage())); // it has only what the ledger has
+                throw new IllegalStateException("the query is wrong (SQL state " + e.getSQLState() + ")", e);
+            }
+            throw Database.busy(e);
+        }
+    }
+
+    /** The head is read before the lag, so their difference is never above the height that the database has. */
+    private void awaitHeight(long height) {
+        for (int poll = 0; poll < MAX_POLLS && !Thread.currentThread().isInterrupted(); poll++) {
+            long head = link.ledger().head().height();
+            if (head - projection.lag().blocks() >= height) {
+                return;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        throw new LedgerBusyException("the lists are behind the ledger");
+    }
+
+    /** The name of a table of the projection, such as {@code approvals_orders}, with its prefix. */
+    String table(String name) {
+        return projection.prefix() + name;
+    }
+}

@@ -1,0 +1,143 @@
+package org.tallystick.application.internal;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.model.Hash;
+
+/** The SQL of the index of dossiers, for H2 and PostgreSQL. The projection deletes its rows with their attachment. */
+record TermTable(Database database) {
+    static final String NAME = "kit_terms";
+    static final String COMMITMENT = "commitment";
+
+    private static final int TERMS_PER_QUERY = 500;
+    private static final String ROWS = "select term, filing, dossier, version from " + NAME;
+
+    /** A version that has a term; {@code filing} is the number of the change that filed it. */
+    record TermRow(String term, long filing, Hash dossier, int version) {}
+
+    /**
+     * How far an organisation's changes have been indexed.
+     *
+     * @param witness stands for the kinds, and for the version that the last change is about
+     */
+    record Cursor(long change, String witness) {}
+
+    /** What some changes do to the table. Rows are added first. */
+    static final class TermUpdate {
+        private final List<List<Object>> added = new ArrayList<>();
+        private final List<List<Object>> removedTerms = new ArrayList<>();
+        private final List<List<Object>> removedVersions = new ArrayList<>();
+
+        void add(TermRow row, Hash commitment, String scope) {
+            added.add(List.of(row.term(), row.filing(), row.dossier(), row.version(), commitment, scope));
+        }
+
+        void removeTerm(String term, long filing) {
+            removedTerms.add(List.of(term, filing));
+        }
+
+        void removeVersion(Hash commitment) {
+            removedVersions.add(List.of(commitment));
+        }
+    }
+
+    /** Creates what is missing. A cursor never outlives the rows that it speaks of. */
+    void create() throws SQLException {
+        database.write(sql -> {
+            Database.update(
+                    sql,
+                    "create table if not exists kit_cursors"
+                            + " (scope varchar(32) primary key, changes bigint not null, witness varchar(64) not null)");
+            return null;
+        });
+        if (!exists()) {
+            database.write(sql -> Database.update(sql, "delete from kit_cursors"));
+            database.write(sql -> Database.update(
+                    sql,
+                    "create table if not exists " + NAME + " (term varchar(32) not null, filing bigint not null,"
+                            + " dossier varchar(64) not null, version integer not null, " + COMMITMENT
+                            + " varchar(64) not null, scope varchar(32) not null, primary key (term, filing))"));
+        }
+        database.write(sql -> Database.update(
+                sql, "create index if not exists kit_terms_by_commitment on " + NAME + " (" + COMMITMENT + ")"));
+    }
+
+    private boolean exists() throws SQLException {
+        try {
+            database.read(sql -> Database.select(sql, ROWS + " where 1 = 0", TermTable::row));
+            return true;
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).startsWith("42")) { // no such table
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    Optional<Cursor> cursor(String scope) throws SQLException {
+        return database
+                .read(sql -> Database.select(
+                        sql,
+                        "select changes, witness from kit_cursors where scope = ?",
+                        row -> new Cursor(row.getLong(1), row.getString(2)),
+                        scope))
+                .stream()
+                .findFirst();
+    }
+
+    void reset(String scope, Cursor start) throws SQLException {
+        database.write(sql -> {
+            Database.update(sql, "delete from kit_cursors where scope = ?", scope);
+            Database.update(sql, "delete from " + NAME + " where scope = ?", scope);
+            return Database.update(
+                    sql, "insert into kit_cursors values (?, ?, ?)", scope, start.change(), start.witness());
+        });
+    }
+
+    /** Applies an update and moves the cursor in one transaction; does nothing if another process has moved it. */
+    void apply(String scope, Cursor from, Cursor to, TermUpdate update) throws SQLException {
+        database.write(sql -> {
+            int moved = Database.update(
+                    sql,
+                    "update kit_cursors set changes = ?, witness = ? where scope = ? and changes = ?",
+                    to.change(),
+                    to.witness(),
+                    scope,
+                    from.change());
+            if (moved == 1) {
+                Database.updateEach(sql, "insert into " + NAME + " values (?, ?, ?, ?, ?, ?)", update.added);
+                Database.updateEach(sql, "delete from " + NAME + " where term = ? and filing = ?", update.removedTerms);
+                Database.updateEach(
+                        sql, "delete from " + NAME + " where " + COMMITMENT + " = ?", update.removedVersions);
+            }
+            return null;
+        });
+    }
+
+    /** The rows of a term after a filing, in order, of versions that also have some other terms. */
+    List<TermRow> rows(String term, List<String> alsoTerms, long after, int max) throws SQLException {
+        Conditions where = new Conditions().and("t.term = ?", term).and("t.filing > ?", after);
+        alsoTerms.forEach(also ->
+                where.and("exists (select 1 from " + NAME + " o where o.term = ? and o.filing = t.filing)", also));
+        String query = ROWS + " t" + where.sql() + "order by term, filing limit " + max;
+        return database.read(sql -> Database.select(sql, query, TermTable::row, where.arguments()));
+    }
+
+    /** All rows of some terms. */
+    List<TermRow> rows(List<String> terms) throws SQLException {
+        List<TermRow> rows = new ArrayList<>();
+        for (List<String> some : Chunks.of(terms, TERMS_PER_QUERY)) {
+            String query = ROWS + " where term in (" + String.join(", ", Collections.nCopies(some.size(), "?")) + ")";
+            rows.addAll(database.read(sql -> Database.select(sql, query, TermTable::row, some.toArray())));
+        }
+        return rows;
+    }
+
+    private static TermRow row(ResultSet row) throws SQLException {
+        return new TermRow(row.getString(1), row.getLong(2), Hash.fromHex(row.getString(3)), row.getInt(4));
+    }
+}

@@ -1,0 +1,127 @@
+package org.tallystick.application.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Operation;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Statement;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.Amount;
+import org.tallystick.schema.ValueJson;
+
+/**
+ * Java values as JSON, in the form of {@link ValueJson}. A {@code long} or an {@link Amount} is a number where JavaScript can hold
+ * it, and is read from a number or a text. A {@link Blob} is Base64. No message quotes a value, which could be personal data.
+ */
+public final class TypedJson {
+    private static final long MAX_EXACT = (1L << 53) - 1;
+
+    private TypedJson() {}
+
+    /** The JSON of a value. */
+    public static String write(Object value) {
+        return JsonText.compact(plain(value));
+    }
+
+    /** Reads a request; a member that the record lacks is an error. */
+    public static Object read(Type type, String json) throws MalformedException {
+        return new TypedJsonReader(true).read(type, json);
+    }
+
+    /** Reads what an earlier or later version of the record has written; a member that the record lacks is passed over. */
+    public static <T> T readStored(Class<T> type, String json) throws MalformedException {
+        return type.cast(new TypedJsonReader(false).read(type, json));
+    }
+
+    /** A value as maps, lists, texts, numbers, booleans and null. */
+    public static Object plain(Object value) {
+        if (value instanceof Optional<?> optional) {
+            return optional.map(TypedJson::plain).orElse(null);
+        } else if (value instanceof Amount amount) {
+            return plain(amount.units());
+        } else if (value instanceof Long number) {
+            return number >= -MAX_EXACT && number <= MAX_EXACT ? number : number.toString();
+        } else if (value instanceof Enum<?> constant) {
+            return constant.name();
+        } else if (value instanceof Blob blob) {
+            return base64(blob);
+        } else if (value instanceof Collection<?> items) {
+            return items.stream().map(TypedJson::plain).toList();
+        } else if (value instanceof Map<?, ?> map) {
+            Map<String, Object> members = new LinkedHashMap<>();
+            map.forEach((name, member) -> members.put(String.valueOf(plain(name)), plain(member)));
+            return members;
+        } else if (value == null || TypedJsonReader.isScalar(value.getClass())) {
+            return ValueJson.scalar(value);
+        } else if (value instanceof Record record) {
+            return members(record);
+        }
+        throw new IllegalArgumentException(
+                "JSON cannot hold a " + value.getClass().getName());
+    }
+
+    private static Map<String, Object> members(Record record) {
+        Map<String, Object> members = new LinkedHashMap<>();
+        if (record instanceof Statement || isOption(record.getClass())) {
+            members.put(ValueJson.TYPE, record.getClass().getSimpleName());
+        }
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            Object member = plain(field(component, record));
+            if (member != null) {
+                members.put(component.getName(), member);
+            }
+        }
+        return members;
+    }
+
+    private static boolean isOption(Class<?> type) {
+        return Stream.of(type.getInterfaces()).anyMatch(Class::isSealed);
+    }
+
+    private static Object field(RecordComponent component, Record record) {
+        try {
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            return accessor.invoke(record);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(component + " cannot be read", e);
+        }
+    }
+
+    private static String base64(Blob blob) {
+        try (InputStream in = blob.open()) {
+            return Base64.getEncoder().encodeToString(in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Reads the answer to an operation, as {@link #readStored} does. */
+    public static Object readAnswer(Class<?> operation, String json) throws MalformedException {
+        return new TypedJsonReader(false).read(answerOf(operation), json);
+    }
+
+    private static Type answerOf(Class<?> operation) {
+        for (Type parent : operation.getGenericInterfaces()) {
+            if (parent instanceof ParameterizedType generic
+                    && (generic.getRawType() == Operation.Read.class
+                            || generic.getRawType() == Operation.Write.class)) {
+                return generic.getActualTypeArguments()[0];
+            }
+        }
+        throw new IllegalArgumentException(
+                operation.getName() + " must itself implement Operation.Read<…> or Operation.Write<…>");
+    }
+}

@@ -1,0 +1,235 @@
+package org.tallystick.application.internal;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Blob;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.internal.codec.JsonNode;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.schema.FieldType.Basic;
+import org.tallystick.schema.ValueJson;
+
+/**
+ * The reading half of {@link TypedJson}. Errors name the declared field and what it needs, and nothing of the input.
+ *
+ * @param isStrict whether a member that the record lacks is an error
+ */
+record TypedJsonReader(boolean isStrict) {
+    private static final Map<Class<?>, Basic> SCALARS = Map.ofEntries(
+            Map.entry(long.class, Basic.LONG),
+            Map.entry(Long.class, Basic.LONG),
+            Map.entry(int.class, Basic.INT),
+            Map.entry(Integer.class, Basic.INT),
+            Map.entry(boolean.class, Basic.BOOLEAN),
+            Map.entry(Boolean.class, Basic.BOOLEAN),
+            Map.entry(Amount.class, Basic.AMOUNT),
+            Map.entry(Instant.class, Basic.INSTANT),
+            Map.entry(LocalDate.class, Basic.DATE),
+            Map.entry(YearMonth.class, Basic.MONTH),
+            Map.entry(Duration.class, Basic.DURATION),
+            Map.entry(Decimal.class, Basic.DECIMAL),
+            Map.entry(Hash.class, Basic.HASH),
+            Map.entry(AccountId.class, Basic.ACCOUNT),
+            Map.entry(PublicKey.class, Basic.KEY),
+            Map.entry(TransactionSignature.class, Basic.SIGNATURE));
+
+    /** A type as it is declared, with the arguments of the type variables in it. */
+    private record Declared(Type type, Map<Type, Declared> variables) {
+        Declared resolved() {
+            return variables.containsKey(type) ? variables.get(type).resolved() : this;
+        }
+
+        Class<?> raw() {
+            Type plain = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+            return plain instanceof Class<?> known ? known : Object.class;
+        }
+
+        Declared argument(int place) {
+            return new Declared(((ParameterizedType) type).getActualTypeArguments()[place], variables);
+        }
+    }
+
+    static boolean isScalar(Class<?> type) {
+        return type == String.class || type == Bytes.class || SCALARS.containsKey(type);
+    }
+
+    Object read(Type type, String json) throws MalformedException {
+        Object plain;
+        try {
+            JsonNode root = JsonText.parse(json);
+            plain = withNulls(root);
+        } catch (MalformedException e) { // its message quotes the text
+            throw new MalformedException("this is not JSON of at most 4 MiB, with whole numbers only");
+        }
+        Declared declared = new Declared(type, Map.of());
+        return value(declared, plain, declared.raw().getSimpleName());
+    }
+
+    private static Object withNulls(JsonNode node) {
+        if (node.value() instanceof Map<?, ?> members) {
+            Map<Object, Object> plain = new LinkedHashMap<>();
+            members.forEach((name, member) -> plain.put(name, withNulls((JsonNode) member)));
+            return plain;
+        } else if (node.value() instanceof List<?> items) {
+            return items.stream().map(item -> withNulls((JsonNode) item)).toList();
+        }
+        return node.isNull() ? null : node.value();
+    }
+
+    private Object value(Declared given, Object json, String path) throws MalformedException {
+        Declared declared = given.resolved();
+        Class<?> type = declared.raw();
+        if (type == Void.class || type == Object.class) {
+            return type == Void.class ? null : json;
+        } else if (type == Optional.class) {
+            return json == null ? Optional.empty() : Optional.of(value(declared.argument(0), json, path));
+        } else if (json == null) {
+            throw new MalformedException(path + " is missing");
+        } else if (type == List.class) {
+            List<Object> items = new ArrayList<>();
+            for (Object item : as(List.class, json, path, "a list")) {
+                items.add(value(declared.argument(0), item, path + "[]"));
+            }
+            return Collections.unmodifiableList(items);
+        } else if (type == Map.class) {
+            Map<Object, Object> members = new LinkedHashMap<>();
+            for (Map.Entry<?, ?> member : object(json, path).entrySet()) {
+                members.put(
+                        value(declared.argument(0), member.getKey(), path + "{}"),
+                        value(declared.argument(1), member.getValue(), path + "{}"));
+            }
+            return Collections.unmodifiableMap(members);
+        } else if (isScalar(type) || type == Blob.class || type.isEnum()) {
+            return scalar(type, json, path);
+        } else if (type.isSealed()) {
+            return record(option(type, object(json, path), path), object(json, path), path);
+        } else if (type.isRecord()) {
+            return record(declared, object(json, path), path);
+        }
+        throw new IllegalArgumentException(path + " has the type " + type.getName() + ", which JSON cannot hold");
+    }
+
+    private static Object scalar(Class<?> type, Object json, String path) throws MalformedException {
+        Basic basic = SCALARS.get(type);
+        boolean mayBeBare =
+                basic == Basic.LONG || basic == Basic.INT || basic == Basic.AMOUNT || basic == Basic.BOOLEAN;
+        boolean isBare = json instanceof Long || json instanceof Boolean;
+        String wanted = "a valid " + type.getSimpleName();
+        String text = mayBeBare && isBare ? json.toString() : as(String.class, json, path, wanted);
+        try {
+            if (type == Bytes.class) {
+                return Bytes.fromHex(text);
+            } else if (type == Blob.class) {
+                return Blob.of(Bytes.wrap(Base64.getDecoder().decode(text)));
+            } else if (type.isEnum()) {
+                return Stream.of(type.getEnumConstants())
+                        .filter(constant -> ((Enum<?>) constant).name().equals(text))
+                        .findFirst()
+                        .orElseThrow(IllegalArgumentException::new);
+            }
+            return basic == null ? text : ValueJson.parse(basic, text);
+        } catch (IllegalArgumentException | LedgerException e) {
+            throw new MalformedException(path + " must be " + wanted);
+        }
+    }
+
+    private static Declared option(Class<?> sealed, Map<?, ?> members, String path) throws MalformedException {
+        for (Class<?> option : sealed.getPermittedSubclasses()) {
+            if (option.isRecord() && option.getSimpleName().equals(members.get(ValueJson.TYPE))) {
+                return new Declared(option, Map.of());
+            }
+        }
+        throw new MalformedException(path + " needs a " + ValueJson.TYPE + " that is a " + sealed.getSimpleName());
+    }
+
+    private Object record(Declared declared, Map<?, ?> members, String path) throws MalformedException {
+        Class<?> type = declared.raw();
+        Map<Type, Declared> variables = new HashMap<>();
+        for (int i = 0; declared.type() instanceof ParameterizedType && i < type.getTypeParameters().length; i++) {
+            variables.put(type.getTypeParameters()[i], declared.argument(i));
+        }
+        RecordComponent[] components = type.getRecordComponents();
+        List<String> names = Stream.of(components).map(RecordComponent::getName).toList();
+        if (isStrict
+                && !members.keySet().stream().allMatch(name -> names.contains(name) || name.equals(ValueJson.TYPE))) {
+            throw new MalformedException(path + " has only the members " + names);
+        }
+        Object[] fields = new Object[components.length];
+        for (int i = 0; i < fields.length; i++) {
+            String at = path + "." + names.get(i);
+            fields[i] = value(new Declared(components[i].getGenericType(), variables), members.get(names.get(i)), at);
+            if (isStrict) {
+                requireWithinLimit(components[i], fields[i], at);
+            }
+        }
+        return construct(type, fields, path);
+    }
+
+    private static void requireWithinLimit(RecordComponent component, Object field, String path)
+            throws MalformedException {
+        MaxBytes maxBytes = component.getAnnotatedType().getAnnotation(MaxBytes.class);
+        MaxItems maxItems = component.getAnnotatedType().getAnnotation(MaxItems.class);
+        Object content = field instanceof String text && maxBytes != null ? Bytes.utf8(text) : field;
+        if (maxBytes != null && content instanceof Bytes bytes && bytes.size() > maxBytes.value()) {
+            throw new MalformedException(path + " has at most " + maxBytes.value() + " bytes");
+        } else if (maxItems != null && field instanceof List<?> items && items.size() > maxItems.value()) {
+            throw new MalformedException(path + " has at most " + maxItems.value() + " items");
+        }
+    }
+
+    /** A record's constructor may refuse the operation. Whatever else it says is dropped. */
+    private static Object construct(Class<?> type, Object[] fields, String path) throws MalformedException {
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return constructor.newInstance(fields);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof OperationRejectedException refusal) {
+                throw refusal;
+            }
+            throw new MalformedException(path + " must be a valid " + type.getSimpleName());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(type.getName() + " must be public, or its package open", e);
+        }
+    }
+
+    private static Map<?, ?> object(Object json, String path) throws MalformedException {
+        return as(Map.class, json, path, "an object");
+    }
+
+    private static <T> T as(Class<T> type, Object json, String path, String wanted) throws MalformedException {
+        if (!type.isInstance(json)) {
+            throw new MalformedException(path + " must be " + wanted);
+        }
+        return type.cast(json);
+    }
+}

@@ -1,0 +1,372 @@
+package org.tallystick.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.Club.AcceptVendors;
+import org.tallystick.application.Club.ChangeIban;
+import org.tallystick.application.Club.DraftFellows;
+import org.tallystick.application.Club.EraseDossiers;
+import org.tallystick.application.Club.Fellow;
+import org.tallystick.application.Club.FellowNumbered;
+import org.tallystick.application.Club.FindFellows;
+import org.tallystick.application.Club.LeaveRemark;
+import org.tallystick.application.Club.MyRemarks;
+import org.tallystick.application.Club.PhotoOf;
+import org.tallystick.application.Club.RegisterVendor;
+import org.tallystick.application.Club.Stumble;
+import org.tallystick.application.Club.TellName;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.KitOperations.CallTotal;
+import org.tallystick.application.KitOperations.CallView;
+import org.tallystick.application.KitOperations.EntryView;
+import org.tallystick.application.KitOperations.FailureView;
+import org.tallystick.application.KitOperations.FieldChange;
+import org.tallystick.application.KitOperations.ListJournal;
+import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.KitOperations.OrderView;
+import org.tallystick.application.KitOperations.ShowChange;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.KitOperations.ShowSteps;
+import org.tallystick.application.KitOperations.SignedWrite;
+import org.tallystick.application.KitOperations.TouchView;
+import org.tallystick.application.KitOperations.Visibility;
+import org.tallystick.application.Orders.Standing;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** The kit on one node, through its client. The tests share the node, and each has its own dossiers. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OneOrganisationTest {
+    private final List<Hash> ended = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean hooksFail = new AtomicBoolean();
+    private final AtomicInteger failedHooks = new AtomicInteger();
+    private KitFixture fixture;
+    private ApplicationClient anna;
+    private ApplicationClient bram;
+
+    /** For a subclass with another database. */
+    KitFixture withDatabase(KitFixture unopened) throws Exception {
+        return unopened;
+    }
+
+    @BeforeAll
+    void open(@TempDir Path directory) throws Exception {
+        fixture = withDatabase(new KitFixture(directory, () -> new Club(this::hook), "club"));
+        fixture.open(mandate -> mandate);
+        anna = fixture.staff(0, "anna", "officer");
+        bram = fixture.staff(0, "bram", "officer");
+        anna.call(new TellName("Anna Aal"));
+    }
+
+    @AfterAll
+    void close() throws Exception {
+        fixture.close();
+    }
+
+    private void hook(Orders.Content order, Clerk clerk) {
+        if (hooksFail.get()) {
+            failedHooks.incrementAndGet();
+            throw new IllegalStateException("not now");
+        }
+        ended.add(order.summary().order());
+    }
+
+    static void assertRefused(String reason, ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOf(OperationRejectedException.class).hasMessage(reason);
+    }
+
+    private Hash draft(String number, String name) {
+        return anna.prepare(new DraftFellows(List.of(new Fellow(number, name, "NL00OLD"))));
+    }
+
+    private Version<Fellow> admit(String number, String name) {
+        bram.approve(draft(number, name));
+        return anna.call(new FellowNumbered(number)).get(0);
+    }
+
+    @Test
+    void aDraftCountsOnlyOnceAnotherPersonHasApproved() {
+        Hash order = draft("100", "Zoë van Dam");
+        assertThat(anna.call(new FellowNumbered("100"))).isEmpty();
+        assertThat(bram.call(ListOrders.first(true)).orders())
+                .extracting(Summary::order)
+                .contains(order);
+        assertRefused("SamePerson", () -> fixture.staff(0, "anna", "officer").approve(order));
+
+        Summary done = bram.approve(order);
+
+        assertThat(done.state()).isEqualTo(Standing.DONE);
+        assertThat(done.preparer().orElseThrow().staff().name()).isEqualTo("Anna Aal");
+        for (String text : List.of("zoe", "DAM Zoë", "zoe v", "100")) {
+            assertThat(anna.call(new FindFellows(text))).as(text).hasSize(1);
+        }
+        assertThat(anna.call(new FindFellows("zoe damp"))).isEmpty();
+        KitFixture.await("the hook", () -> ended.contains(order));
+    }
+
+    @Test
+    void theApproverSeesTheDifferenceAndTheWarning() {
+        Hash id = admit("110", "Bea").id();
+        Hash order = anna.prepare(new ChangeIban(id, "NL99NEW"));
+
+        OrderView view = bram.call(new ShowOrder(order));
+        assertThat(view.changedFields()).isEqualTo(Map.of("iban", 1));
+        assertThat(view.notes()).containsExactly(Orders.Note.warning("NewIban", "name", "Bea"));
+        assertThat(view.totals()).extracting(CallTotal::name).containsExactly("Adopt", "KeepUntil");
+        ShowSteps ofIban = new ShowSteps(order, 0, Optional.empty(), Optional.of("iban"), Optional.empty());
+        CallView adopt = bram.call(ofIban).steps().get(0).calls().get(0);
+        assertThat(adopt.change().orElseThrow().fields())
+                .containsExactly(new FieldChange("iban", Optional.of("NL00OLD"), Optional.of("NL99NEW")));
+    }
+
+    @Test
+    void ofTwoChangesOfOneVersionTheSecondFailsWithItsReason() {
+        Hash id = admit("120", "Cor").id();
+        Hash first = anna.prepare(new ChangeIban(id, "NL01"));
+        Hash second = anna.prepare(new ChangeIban(id, "NL02"));
+        bram.approve(second);
+
+        assertThat(bram.approve(first).failed()).isEqualTo(1);
+        FailureView failure =
+                bram.call(ShowSteps.of(first, 0)).steps().get(0).failure().orElseThrow();
+        assertThat(failure.text()).containsEntry("nl", "Dit is intussen gewijzigd.");
+        assertThat(anna.call(new FellowNumbered("120")).get(0).value().iban()).isEqualTo("NL02");
+        Optional<Instant> any = Optional.empty();
+        ListOrders ofDossier = new ListOrders(
+                Optional.of(false),
+                Optional.of("change"),
+                Optional.of(KitFixture.person("bram")),
+                Optional.of(id),
+                Optional.of(Instant.EPOCH),
+                any,
+                Optional.empty());
+        assertThat(anna.call(ofDossier).orders())
+                .extracting(Summary::order)
+                .hasSize(2)
+                .contains(second);
+    }
+
+    @Test
+    void aUniqueValueIsRefusedAndStaffTakeItFromADraft() {
+        Hash stale = draft("130", "First");
+        Hash id = admit("130", "Second").id();
+
+        assertThat(bram.approve(stale).failed()).isEqualTo(1);
+        assertThatThrownBy(() -> draft("130", "Third"))
+                .isInstanceOfSatisfying(
+                        OperationRejectedException.class,
+                        refusal -> assertThat(refusal.values())
+                                .isEqualTo(Map.of("index", "number", "dossier", id.toHex())));
+        Fellow twin = new Fellow("131", "Twin", "");
+        assertRefused("AlreadyInUse", () -> anna.call(new DraftFellows(List.of(twin, twin))));
+    }
+
+    @Test
+    void ofStrangersWhoRegisterOneNameAtOnceOneWinsAndIsADraft() throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(6);
+        List<CompletableFuture<Boolean>> attempts = IntStream.range(0, 6)
+                .mapToObj(unused -> fixture.stranger(0))
+                .map(vendor -> CompletableFuture.runAsync(() -> vendor.call(new RegisterVendor("Bakker")), threads)
+                        .handle((done, refusal) -> refusal == null))
+                .toList();
+        assertThat(attempts.stream().filter(CompletableFuture::join)).hasSize(1);
+        threads.shutdown();
+
+        assertThat(bram.approve(anna.prepare(new AcceptVendors())).done()).isEqualTo(1);
+        assertRefused("NothingToDo", () -> anna.call(new AcceptVendors()));
+    }
+
+    @Test
+    void aWriteActsOnceAlsoAcrossARestartAndHooksAreRepeated() {
+        ApplicationClient visitor = fixture.stranger(0);
+        LeaveRemark remark = new LeaveRemark("once", Optional.empty());
+        SignedWrite signed = visitor.sign(remark);
+        assertThat(visitor.send(remark, signed)).isEqualTo(visitor.send(remark, signed));
+        DraftFellows ofStaff = new DraftFellows(List.of(new Fellow("140", "Dirk", "")));
+        SignedWrite signedByStaff = anna.sign(ofStaff);
+        Hash order = anna.submit(anna.send(ofStaff, signedByStaff));
+        hooksFail.set(true);
+        bram.approve(order);
+        KitFixture.await("a failed hook", () -> failedHooks.get() > 0);
+
+        fixture.start(0);
+        hooksFail.set(false);
+
+        assertRefused("AlreadyReceived", () -> visitor.send(remark, signed));
+        assertRefused("AlreadyReceived", () -> anna.send(ofStaff, signedByStaff));
+        SignedWrite other = new SignedWrite(
+                "{\"text\":\"other\"}", signed.salt(), signed.number(), signed.validUntil(), signed.signatures());
+        assertRefused("NumberUsed", () -> visitor.send(remark, other));
+        assertThat(visitor.call(new MyRemarks())).containsExactly("once");
+        KitFixture.await("the hook", () -> ended.contains(order));
+    }
+
+    @Test
+    void aReadersTokenAuthorisesNoWrite() {
+        ApplicationClient visitor = fixture.stranger(0);
+        LeaveRemark remark = new LeaveRemark("mine", Optional.empty());
+        SignedWrite signed = visitor.sign(remark);
+        SignedWrite unsigned = new SignedWrite(signed.body(), signed.salt(), 1, signed.validUntil(), List.of());
+        SignedWrite altered = new SignedWrite(
+                "{\"text\":\"other\"}", signed.salt(), signed.number(), signed.validUntil(), signed.signatures());
+
+        assertRefused("WrongSignature", () -> visitor.send(remark, unsigned));
+        assertRefused("WrongSignature", () -> visitor.send(remark, altered));
+        assertRefused("WrongSignature", () -> fixture.stranger(0).send(remark, signed));
+        assertRefused("WrongSignature", () -> visitor.send(new RegisterVendor("mine"), signed));
+        assertRefused("NotAllowed", () -> visitor.call(new FindFellows("")));
+        assertRefused("NotAllowed", () -> visitor.call(ListJournal.first(Optional.empty())));
+        assertThat(visitor.call(new MyRemarks())).isEmpty();
+    }
+
+    @Test
+    void errorsQuoteNoInput() {
+        ApplicationClient visitor = fixture.stranger(0);
+        assertThatThrownBy(() -> visitor.call(new LeaveRemark("x".repeat(41), Optional.empty())))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("LeaveRemark.text has at most 40 bytes");
+        assertThatThrownBy(() -> visitor.call(new Stumble("123456782")))
+                .hasMessageContaining("INTERNAL")
+                .hasMessageNotContaining("123456782");
+    }
+
+    @Test
+    void theJournalHasWhoChangedAndWhoSawADossier() {
+        Hash id = admit("150", "Eva").id();
+        bram.call(new FindFellows("eva"));
+        bram.call(new FindFellows("eva"));
+        Hash order = anna.call(new ChangeIban(id, "NL15")).draftOrder();
+
+        List<EntryView> entries = bram.call(ListJournal.first(Optional.of(id))).entries();
+
+        assertThat(entries)
+                .extracting(EntryView::operation)
+                .containsExactly(
+                        "ChangeIban", "FindFellows", "FellowNumbered", "ShowOrder", "ShowOrder", "DraftFellows");
+        assertThat(entries.get(0).staff().orElseThrow().name()).isEqualTo("Anna Aal");
+        assertThat(entries.get(0).order()).contains(order);
+        assertThat(entries.get(0).dossiers()).containsExactly(new TouchView(id, 2));
+        assertThat(entries.get(1).isWrite()).isFalse();
+        ListJournal ofBram = new ListJournal(
+                Optional.of(KitFixture.person("bram")),
+                Optional.of(id),
+                Optional.of("FindFellows"),
+                Optional.of(Instant.EPOCH),
+                Optional.of(fixture.clock().instant().plusSeconds(60)),
+                Optional.of(entries.get(0).number()));
+        assertThat(anna.call(ofBram).entries()).containsExactly(entries.get(1));
+    }
+
+    @Test
+    void aFileTravelsWithItsVersion() throws IOException {
+        Bytes photo = Bytes.wrap(new byte[200_000]);
+        Hash id = fixture.stranger(0).call(new LeaveRemark("bill", Optional.of(Blob.of(photo))));
+        assertThat(Club.bytesOf(anna.call(new PhotoOf(id)))).isEqualTo(photo);
+    }
+
+    @Test
+    void anErasureIsConfirmedWhenIndexAndCacheHaveNothingLeft() throws SQLException {
+        Hash id = admit("160", "Fenna").id();
+        anna.call(new ChangeIban(id, "NL16")); // a draft that is never signed
+        anna.call(new FindFellows("fenna"));
+        assertThat(rowsOf(id)).isPositive();
+
+        bram.approve(anna.prepare(new EraseDossiers(List.of(id))));
+
+        Ledger ledger = fixture.ledger(0);
+        long erasure = ledger.query(new AttachmentRecords.DutiesOf(anna.account()))
+                .join()
+                .totals()
+                .orders();
+        KitFixture.await(
+                "the receipt",
+                () -> ledger.query(new AttachmentRecords.ReceiptOf(erasure))
+                        .join()
+                        .orElseThrow()
+                        .isComplete());
+        assertThat(rowsOf(id)).isZero();
+        assertThat(anna.call(new FindFellows("fenna"))).isEmpty();
+        assertThat(anna.call(new ShowChange(id, 2)).visibility()).isEqualTo(Visibility.ERASED);
+        assertThat(admit("160", "Another").id()).isNotEqualTo(id);
+    }
+
+    private long rowsOf(Hash dossier) throws SQLException {
+        try (Connection connection = fixture.dataSource(0).getConnection();
+                PreparedStatement count =
+                        connection.prepareStatement("select count(*) from kit_terms where dossier = ?")) {
+            count.setString(1, dossier.toHex());
+            try (ResultSet row = count.executeQuery()) {
+                row.next();
+                return row.getLong(1);
+            }
+        }
+    }
+
+    @Test
+    void anIndexWithAWrongCursorIsBuiltAgain() throws SQLException {
+        Hash id = admit("170", "Gijs").id();
+        try (Connection connection = fixture.dataSource(0).getConnection();
+                PreparedStatement spoil = connection.prepareStatement("update kit_cursors set witness = 'other'");
+                PreparedStatement empty = connection.prepareStatement("delete from kit_terms")) {
+            connection.setAutoCommit(false);
+            spoil.executeUpdate();
+            empty.executeUpdate();
+            connection.commit();
+        }
+        assertThat(anna.call(new FindFellows("gijs"))).extracting(Version::id).containsExactly(id);
+    }
+
+    @Test
+    void aLargeOrderIsSummedUpAndPaged() {
+        int size = Integer.getInteger("tallystick.kit.dossiers", 60);
+        List<Fellow> fellows = IntStream.range(0, size)
+                .mapToObj(i -> new Fellow("9" + (100_000 + i), "Many Fellows Street " + i, "NL" + i))
+                .toList();
+        Orders.Draft draft = anna.call(new DraftFellows(fellows));
+        Hash order = anna.submit(draft);
+
+        assertThat(bram.call(new ShowOrder(order)).created()).isEqualTo(size);
+        assertThat(bram.call(ShowSteps.of(order, 0)).next()).contains(50);
+        assertThat(bram.approve(order).done()).isEqualTo(size);
+        assertThat(anna.call(new FindFellows("9100017"))).hasSize(1);
+    }
+
+    @Test
+    void aRejectedOrderEndsAndAdoptsNothing() {
+        Hash order = draft("180", "Hanna");
+        bram.reject(order);
+
+        assertRefused("WrongOrderState", () -> bram.approve(order));
+        KitFixture.await("the hook", () -> ended.contains(order));
+        assertThat(anna.call(new FellowNumbered("180"))).isEmpty();
+    }
+}
