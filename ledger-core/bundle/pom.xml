@@ -22,6 +22,10 @@
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-application</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-contracts</artifactId>
     </dependency>
     <dependency>
@@ -71,6 +75,7 @@
                 <collect from="storage/projection" as="projection" />
                 <collect from="p2p" as="p2p" />
                 <collect from="p2p/gateway" as="gateway" />
+                <collect from="p2p/application" as="application" />
                 <collect from="consensus" as="consensus" />
                 <fileset id="artifacts" dir="target/all" includes="**/*.pom **/*.jar **/*.json" />
                 <checksum algorithm="MD5" fileext=".md5"><fileset refid="artifacts" /></checksum>
