@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.access.AccessContract;
@@ -16,6 +17,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.schema.ValueJson;
@@ -71,13 +73,19 @@ public final class Mandate {
                         .toArray(String[]::new));
     }
 
-    /** Admits the key that signs staff in. It becomes registrar, and administers staff roles by their names with {@code -admin}. */
+    /**
+     * Admits the key that signs staff in. It becomes registrar, and administers the staff's roles and the gateway's readers by
+     * their names with {@code -admin}. The clerk may mark a person as shut out.
+     */
     public Mandate signIn(AccountId key, String... staffRoles) {
         account(key, ApprovalsContract.REGISTRAR);
         for (String role : staffRoles) {
             rights.add(new AccessContract.SetAdminRole(role, role + "-admin"));
             grant(key, role + "-admin");
         }
+        rights.add(new AccessContract.SetAdminRole(HttpGateway.ROLE, StaffRoles.READER_ADMIN));
+        rights.add(new Grant(new Holder(StaffRoles.READER_ADMIN, key, AccessContract.EVERYWHERE), Terms.UNLIMITED));
+        rights.add(new AccessContract.SetAdminRole(StaffRoles.SHUT_OUT, DossierContract.CLERK));
         return this;
     }
 

@@ -1,0 +1,145 @@
+package org.tallystick.application.internal.signin;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Request;
+import org.tallystick.application.Staff;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.application.signin.IdentityProvider;
+import org.tallystick.application.signin.IdentityProvider.Attempt;
+import org.tallystick.application.signin.IdentityProvider.Authenticated;
+import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
+import org.tallystick.application.signin.StaffSignIn.FinishSignIn;
+import org.tallystick.application.signin.StaffSignIn.LetBackIn;
+import org.tallystick.application.signin.StaffSignIn.ListSignIns;
+import org.tallystick.application.signin.StaffSignIn.ListStaff;
+import org.tallystick.application.signin.StaffSignIn.PastSignIn;
+import org.tallystick.application.signin.StaffSignIn.ShutOut;
+import org.tallystick.application.signin.StaffSignIn.SignInStart;
+import org.tallystick.application.signin.StaffSignIn.SignedIn;
+import org.tallystick.application.signin.StaffSignIn.StaffMember;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Carries out the operations of the sign-in. Thread-safe; blocks. */
+public final class SignInDesk {
+    private static final String RETURN_PAGE = "app/kit/sign-in.html";
+    private static final int MAX_DAYS_SHUT_OUT = 366;
+
+    /** So long after its end a sign-in is unlikely to be renewed while it is being removed. */
+    private static final Duration REMOVAL_DELAY = Duration.ofDays(2);
+
+    private static final int MAX_REMOVALS_AT_ONCE = 100;
+
+    private final Kit kit;
+    private final IdentityProvider provider;
+    private final SignInKey signInKey;
+    private final StaffRoles roles;
+    private final Duration lifetime;
+    private final StaffLists lists;
+    private final SignInRate rate = new SignInRate();
+
+    /** @param lifetime of the roles of one sign-in */
+    public SignInDesk(Kit kit, IdentityProvider provider, Signer signer, StaffRoles roles, Duration lifetime) {
+        this.kit = kit;
+        this.provider = provider;
+        this.signInKey = new SignInKey(kit, signer);
+        this.roles = roles;
+        this.lifetime = lifetime;
+        this.lists = new StaffLists(kit);
+    }
+
+    private SignInAttempts attempts() {
+        URI returnTo = URI.create(kit.address().toString().replaceFirst("/$", "") + "/" + RETURN_PAGE);
+        return new SignInAttempts(signInKey.secrets(), returnTo);
+    }
+
+    public SignInStart begin(BeginSignIn begin, Request request) {
+        Attempt attempt = attempts().begin(request.caller(), kit.now());
+        return new SignInStart(provider.begin(attempt, begin.anew()).toString(), attempt.state());
+    }
+
+    public SignedIn finish(FinishSignIn finish, WriteRequest request) {
+        AccountId key = request.caller();
+        Authenticated authenticated =
+                provider.finish(attempts().resume(key, finish.state(), kit.now()), finish.callback());
+        Hash person = signInKey.pseudonymOf(authenticated.subject());
+        if (!kit.personOf(key).orElse(person).equals(person)) {
+            throw SignInRefusal.OTHER_PERSON.exception();
+        }
+        List<String> granted = roles.ofGroups(authenticated.groups());
+        if (granted.isEmpty()) {
+            signOutEverywhere(person);
+            throw SignInRefusal.NO_ROLE.exception();
+        } else if (isShutOut(person)) {
+            throw SignInRefusal.SHUT_OUT.exception();
+        }
+        rate.count(person, kit.now());
+
+        String name = StaffNames.cleaned(authenticated.name());
+        StaffNames.keep(kit.dossiersOf(kit.organisation()), request, person, name);
+        Instant until = kit.now().plus(lifetime);
+        signInKey.send(List.of(roles.signIn(key, person, granted, until)));
+        // This grants and then reads the mark; shutOut marks and then reads the grants. So one of them sees the other.
+        if (isShutOut(person)) {
+            signOut(key);
+            throw SignInRefusal.SHUT_OUT.exception();
+        }
+        return new SignedIn(
+                new Staff(person, name),
+                granted,
+                kit.now(),
+                until,
+                provider instanceof MadeUpProvider,
+                authenticated.signOut().map(URI::toString));
+    }
+
+    private boolean isShutOut(Hash person) {
+        return kit.hasRole(new AccountId(person), StaffRoles.SHUT_OUT);
+    }
+
+    public void signOut(AccountId key) {
+        signInKey.send(List.of(roles.signOut(key)));
+    }
+
+    public void shutOut(ShutOut shutOut, WriteRequest request) {
+        Operation.require(shutOut.days() >= 1 && shutOut.days() <= MAX_DAYS_SHUT_OUT, "OutOfRange");
+        Operation.require(lists.isEnrolled(shutOut.person()), "NotFound");
+        request.call(roles.shutOut(shutOut.person(), kit.now().plus(Duration.ofDays(shutOut.days()))));
+        signOutEverywhere(shutOut.person());
+    }
+
+    public void letBackIn(LetBackIn letBackIn, WriteRequest request) {
+        // Between the mark and the revocations a person still has the roles.
+        Operation.require(!request.staff().orElseThrow().person().equals(letBackIn.person()), "NotAllowed");
+        request.call(roles.letBackIn(letBackIn.person()));
+    }
+
+    private void signOutEverywhere(Hash person) {
+        signInKey.send(lists.keysWithRoles(person).stream().map(roles::signOut).toList());
+    }
+
+    /** Removes the roles of browsers that never signed out, which would otherwise stay in the state for good. */
+    public void removeEndedRoles() {
+        List<AccountId> ended = lists.keysEndedBefore(kit.now().minus(REMOVAL_DELAY), MAX_REMOVALS_AT_ONCE);
+        signInKey.send(ended.stream().map(roles::signOut).toList());
+    }
+
+    public List<StaffMember> staff(ListStaff list) {
+        return lists.members(organisation(list.ofAudited()));
+    }
+
+    public List<PastSignIn> signIns(ListSignIns list) {
+        return lists.signIns(organisation(list.ofAudited()), list.person());
+    }
+
+    private String organisation(boolean isAudited) {
+        return isAudited ? kit.responsible() : kit.organisation();
+    }
+}

@@ -1,0 +1,60 @@
+package org.tallystick.application.internal.signin;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.AccountClient;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Secrets;
+import org.tallystick.contract.Call;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.Hash;
+
+/** The key that enrols staff and grants their roles. It is first used when the node runs. Thread-safe; blocks. */
+final class SignInKey {
+    private static final Duration VALIDITY = Duration.ofSeconds(30);
+
+    private final Kit kit;
+    private final Signer signer;
+
+    // Guarded by this.
+    private Optional<Secrets> secrets = Optional.empty();
+    private Optional<AccountClient> account = Optional.empty();
+
+    SignInKey(Kit kit, Signer signer) {
+        this.kit = kit;
+        this.signer = signer;
+    }
+
+    synchronized Secrets secrets() {
+        if (secrets.isEmpty()) {
+            secrets = Optional.of(Secrets.of(signer, kit.ledger().chainId()));
+        }
+        return secrets.get();
+    }
+
+    /**
+     * It is computed, not looked up, so two first sign-ins at the same time agree. The provider's address is left out: a move
+     * must not make two persons of one.
+     */
+    Hash pseudonymOf(String subject) {
+        return secrets().derive("person " + kit.organisation() + " " + subject);
+    }
+
+    /** Sends some transactions at once, and returns when all have succeeded. */
+    void send(List<List<Call<?>>> transactions) {
+        List<CompletableFuture<?>> sent = transactions.stream()
+                .<CompletableFuture<?>>map(
+                        calls -> account().callAll(calls, VALIDITY).thenAccept(result -> result.resultOrThrow()))
+                .toList();
+        sent.forEach(CompletableFuture::join);
+    }
+
+    private synchronized AccountClient account() {
+        if (account.isEmpty()) {
+            account = Optional.of(kit.ledger().account(signer));
+        }
+        return account.get();
+    }
+}

@@ -1,0 +1,174 @@
+package org.tallystick.application.internal.signin;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.signin.IdentityProvider;
+import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.OpenIdProvider;
+import org.tallystick.application.signin.StaffSignIn;
+import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Values;
+
+/** Reads the settings of the sign-in. Each error names its setting. */
+public final class SignInOptions {
+    private static final String MADE_UP = "made-up";
+
+    private static final Option PROVIDER = option("provider", "", "the issuer of OpenID Connect, or made-up");
+    private static final Option CLIENT_ID = option("client-id", "", "the application's name at the provider");
+    private static final Option CLIENT_KEY = option("client-key", "", "a PEM file with the client's RSA key");
+    private static final Option CLIENT_SECRET = option("client-secret-file", "", "a file with the client's secret");
+    private static final Option SCOPES = option("scopes", "profile", "the scopes to ask for, with spaces between them");
+    private static final Option LEVELS = option("levels", "", "the accepted values of acr, with spaces between them");
+    private static final Option SUBJECT = option("subject-claim", "sub", "the claim that identifies a person for good");
+    private static final Option NAME = option("name-claim", "name", "the claim with a person's name");
+    private static final Option GROUPS = option("groups-claim", "groups", "the claim with a person's groups");
+    private static final Option MAX_AGE = option("max-age-minutes", "", "how old a session at the provider may be");
+    private static final Option ROLES = option("roles", "", "the roles of groups, as GROUP=ROLE; GROUP=ROLE");
+    private static final Option SUPERVISOR = option("supervisor", "", "the role that may shut out; all if empty");
+    private static final Option LIFETIME = option("minutes", "540", "how long a sign-in lasts");
+    private static final Option PERSONS = option("made-up-persons", "", "the made-up staff, as NAME=ROLE; NAME=ROLE");
+    private static final Option IN_PUBLIC =
+            option("made-up-in-public", "false", "whether made-up staff may sign in from other machines");
+
+    /** All settings. */
+    public static final List<Option> ALL = List.of(
+            PROVIDER,
+            CLIENT_ID,
+            CLIENT_KEY,
+            CLIENT_SECRET,
+            SCOPES,
+            LEVELS,
+            SUBJECT,
+            NAME,
+            GROUPS,
+            MAX_AGE,
+            ROLES,
+            SUPERVISOR,
+            LIFETIME,
+            PERSONS,
+            IN_PUBLIC);
+
+    private final Values values;
+
+    /** A group or a made-up person, with a role. */
+    private record Assignment(String name, String role) {
+        /** The last equals sign counts, since the names of LDAP have some too. */
+        static Assignment parse(String text) {
+            int sign = text.lastIndexOf('=');
+            if (sign < 1) {
+                throw new IllegalArgumentException("expected NAME=ROLE; NAME=ROLE, not \"" + text + "\"");
+            }
+            return new Assignment(
+                    text.substring(0, sign).strip(), text.substring(sign + 1).strip());
+        }
+    }
+
+    public SignInOptions(Values values) {
+        this.values = values;
+    }
+
+    private static Option option(String name, String preset, String meaning) {
+        return new Option("sign-in." + name, preset, meaning);
+    }
+
+    /** The sign-in that the settings describe. */
+    public StaffSignIn signIn() {
+        boolean isMadeUp = required(PROVIDER).equals(MADE_UP);
+        Option source = isMadeUp ? PERSONS : ROLES;
+        required(source);
+        List<Assignment> assignments = values.read(source.key(), SignInOptions::assignments);
+        IdentityProvider provider = isMadeUp ? madeUp(assignments) : openId();
+        StaffSignIn signIn = StaffSignIn.of(provider, values.signer(StaffSignIn.SIGNER));
+        for (Assignment assignment : assignments) {
+            String group = isMadeUp ? assignment.role() : assignment.name();
+            ifSet(source, text -> signIn.role(group, assignment.role()));
+        }
+        ifSet(SUPERVISOR, signIn::supervisor);
+        ifSet(LIFETIME, text -> signIn.lifetime(minutes(text)));
+        return signIn;
+    }
+
+    private static List<Assignment> assignments(String text) {
+        return Stream.of(text.split(";"))
+                .map(String::strip)
+                .map(Assignment::parse)
+                .toList();
+    }
+
+    private MadeUpProvider madeUp(List<Assignment> assignments) {
+        Map<String, List<String>> roles = assignments.stream()
+                .collect(Collectors.groupingBy(
+                        Assignment::name, Collectors.mapping(Assignment::role, Collectors.toList())));
+        MadeUpProvider provider = new MadeUpProvider();
+        for (Assignment assignment : assignments) {
+            provider = provider.with(
+                    assignment.name(),
+                    roles.get(assignment.name()).stream().distinct().toArray(String[]::new));
+        }
+        return switch (values.text(IN_PUBLIC.key())) {
+            case "true" -> provider.allowedInPublic();
+            case "false" -> provider;
+            default -> throw values.wrong(IN_PUBLIC.key(), "expected true or false");
+        };
+    }
+
+    private OpenIdProvider openId() {
+        String clientId = required(CLIENT_ID);
+        OpenIdProvider.Builder provider =
+                values.read(PROVIDER.key(), text -> OpenIdProvider.at(URI.create(text), clientId));
+        if (isSet(CLIENT_KEY) == isSet(CLIENT_SECRET)) {
+            throw values.wrong(CLIENT_KEY.key(), "give either this or application." + CLIENT_SECRET.key());
+        }
+        ifSet(CLIENT_KEY, text -> provider.clientKey(values.path(CLIENT_KEY.key())));
+        ifSet(CLIENT_SECRET, text -> provider.clientSecret(secret()));
+        ifSet(SCOPES, text -> provider.scopes(text.split("\\s+")));
+        ifSet(LEVELS, text -> provider.levels(text.split("\\s+")));
+        ifSet(MAX_AGE, text -> provider.maxAge(minutes(text)));
+        return provider.claims(required(SUBJECT), required(NAME), required(GROUPS))
+                .build();
+    }
+
+    private String secret() {
+        try {
+            return Files.readString(values.path(CLIENT_SECRET.key())).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the file cannot be read", e);
+        }
+    }
+
+    private static Duration minutes(String text) {
+        if (!text.matches("\\d{1,6}")) {
+            throw new IllegalArgumentException("expected a number of minutes");
+        }
+        return Duration.ofMinutes(Long.parseLong(text));
+    }
+
+    private boolean isSet(Option option) {
+        return !values.text(option.key()).isEmpty();
+    }
+
+    private String required(Option option) {
+        if (!isSet(option)) {
+            throw values.wrong(option.key(), "give " + option.meaning());
+        }
+        return values.text(option.key());
+    }
+
+    private void ifSet(Option option, Consumer<String> use) {
+        try {
+            if (isSet(option)) {
+                use.accept(values.text(option.key()));
+            }
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            throw values.wrong(option.key(), e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package org.tallystick.application.internal.signin;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Staff;
+import org.tallystick.application.signin.StaffSignIn.PastSignIn;
+import org.tallystick.application.signin.StaffSignIn.StaffMember;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * What the ledger says of an organisation's staff. The lists begin with the enrolments, not with the names, so they also show a
+ * person whom a stolen sign-in key has made up. Thread-safe; blocks.
+ */
+final class StaffLists {
+    static final int MAX_MEMBERS = 5_000;
+    static final int MAX_SIGN_INS = 200;
+
+    private static final String ENROLMENTS = " from ledger_approvals_enrolments e ";
+    private static final String WITH_HOLDERS = ENROLMENTS + "join ledger_access_holders h on h.account = e.account ";
+
+    private final Kit kit;
+
+    private record RoleOfPerson(Hash person, String role) {}
+
+    StaffLists(Kit kit) {
+        this.kit = kit;
+    }
+
+    /** The persons, the most recently enrolled first. */
+    List<StaffMember> members(String organisation) {
+        Map<Hash, List<String>> roles = presentRoles(organisation);
+        Map<Hash, Instant> shutOut = shutOut(organisation);
+        record Enrolled(Hash person, Instant first, int keys) {}
+        String sql = "select e.person, min(e.since), count(*)" + ENROLMENTS
+                + "where e.scope = ? group by e.person order by max(e.since_ms) desc limit " + MAX_MEMBERS;
+        List<Enrolled> persons =
+                kit.lists().select(sql, row -> new Enrolled(hash(row, 1), time(row, 2), row.getInt(3)), organisation);
+        return persons.stream()
+                .map(enrolled -> new StaffMember(
+                        new Staff(enrolled.person(), nameOf(organisation, enrolled.person())),
+                        enrolled.first(),
+                        enrolled.keys(),
+                        roles.getOrDefault(enrolled.person(), List.of()),
+                        Optional.ofNullable(shutOut.get(enrolled.person()))))
+                .toList();
+    }
+
+    private String nameOf(String organisation, Hash person) {
+        return kit.dossiersOf(organisation)
+                .find(person, Staff.StaffName.class)
+                .map(version -> version.value().name())
+                .orElse("");
+    }
+
+    private Map<Hash, List<String>> presentRoles(String organisation) {
+        String sql = "select distinct e.person, h.role" + WITH_HOLDERS
+                + "where e.scope = ? and h.scope = e.scope and (h.until_ms is null or h.until_ms > ?) order by h.role";
+        return kit
+                .lists()
+                .select(sql, row -> new RoleOfPerson(hash(row, 1), row.getString(2)), organisation, nowMillis())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        RoleOfPerson::person, Collectors.mapping(RoleOfPerson::role, Collectors.toList())));
+    }
+
+    private Map<Hash, Instant> shutOut(String organisation) {
+        String sql = "select account, until from ledger_access_holders where role = ? and scope = ? and until_ms > ?";
+        return kit
+                .lists()
+                .select(
+                        sql,
+                        row -> Map.entry(hash(row, 1), time(row, 2)),
+                        StaffRoles.SHUT_OUT,
+                        organisation,
+                        nowMillis())
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** The last grants of a role to a person's keys, the newest first. */
+    List<PastSignIn> signIns(String organisation, Hash person) {
+        String revocation = "(select min(r.block_time) from ledger_access_revoked_events r"
+                + " where r.holder_account = g.holder_account and r.holder_role = g.holder_role"
+                + " and r.holder_scope = g.holder_scope and r.row_key > g.row_key and r.block_time < g.terms_until)";
+        String sql = "select g.holder_account, g.holder_role, g.block_time, g.terms_until, " + revocation
+                + ", g.transaction_id" + ENROLMENTS
+                + "join ledger_access_granted_events g on g.holder_account = e.account and g.holder_scope = e.scope"
+                + " where e.scope = ? and e.person = ? order by g.row_key desc limit " + MAX_SIGN_INS;
+        return kit.lists().select(sql, StaffLists::signIn, organisation, person);
+    }
+
+    private static PastSignIn signIn(ResultSet row) throws SQLException {
+        return new PastSignIn(
+                account(row), row.getString(2), time(row, 3), timeIfAny(row, 4), timeIfAny(row, 5), hash(row, 6));
+    }
+
+    /** Whether this organisation has enrolled a key of a person. */
+    boolean isEnrolled(Hash person) {
+        String sql = "select e.account" + ENROLMENTS + "where e.scope = ? and e.person = ? limit 1";
+        return !kit.lists()
+                .select(sql, StaffLists::account, kit.organisation(), person)
+                .isEmpty();
+    }
+
+    /** The keys of a person of this organisation that have a role, or have had one that is not yet revoked. */
+    List<AccountId> keysWithRoles(Hash person) {
+        String sql = "select distinct e.account" + WITH_HOLDERS + "where e.scope = ? and e.person = ?";
+        return kit.lists().select(sql, StaffLists::account, kit.organisation(), person);
+    }
+
+    /** Some keys of this organisation whose sign-in has ended before a time, and still stands in the state. */
+    List<AccountId> keysEndedBefore(Instant time, int max) {
+        String sql = "select e.account" + WITH_HOLDERS
+                + "where e.scope = ? and h.role = ? and h.scope = '' and h.until_ms < ? limit " + max;
+        return kit.lists().select(sql, StaffLists::account, kit.organisation(), HttpGateway.ROLE, time.toEpochMilli());
+    }
+
+    private long nowMillis() {
+        return kit.now().toEpochMilli();
+    }
+
+    private static AccountId account(ResultSet row) throws SQLException {
+        return new AccountId(hash(row, 1));
+    }
+
+    private static Hash hash(ResultSet row, int column) throws SQLException {
+        return Hash.fromHex(row.getString(column));
+    }
+
+    private static Instant time(ResultSet row, int column) throws SQLException {
+        return row.getObject(column, OffsetDateTime.class).toInstant();
+    }
+
+    private static Optional<Instant> timeIfAny(ResultSet row, int column) throws SQLException {
+        return row.getObject(column) == null ? Optional.empty() : Optional.of(time(row, column));
+    }
+}

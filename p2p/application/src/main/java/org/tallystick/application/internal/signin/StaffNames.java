@@ -1,0 +1,41 @@
+package org.tallystick.application.internal.signin;
+
+import java.util.Optional;
+import org.tallystick.api.RevertedException;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Staff.StaffName;
+import org.tallystick.model.Hash;
+
+/** Keeps the name of each person in a dossier, as the provider last gave it. */
+final class StaffNames {
+    static final int MAX_LENGTH = 100;
+
+    private StaffNames() {}
+
+    /** A name on one line, without invisible characters: at some providers people write their own. */
+    static String cleaned(String name) {
+        String visible =
+                name.replaceAll("[\\s\\p{Z}]+", " ").replaceAll("\\p{C}", "").strip();
+        int length = Math.min(MAX_LENGTH, visible.codePointCount(0, visible.length()));
+        return visible.substring(0, visible.offsetByCodePoints(0, length));
+    }
+
+    /** Files a name, unless it is the current one. */
+    static void keep(Dossiers dossiers, Clerk clerk, Hash person, String name) {
+        StaffName wanted = new StaffName(name);
+        Optional<Version<StaffName>> current = dossiers.find(person, StaffName.class);
+        if (current.isPresent() && current.get().value().equals(wanted)) {
+            return;
+        }
+        try {
+            clerk.file(current.map(version -> version.revise(wanted)).orElseGet(() -> Edit.create(person, wanted)));
+        } catch (RevertedException e) {
+            if (!e.code().equals("Overtaken")) { // by another browser of this person, which has filed the name
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package org.tallystick.application.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.application.Application;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.Kit;
+import org.tallystick.application.KitFixture;
+import org.tallystick.application.KitOperations.AboutKit;
+import org.tallystick.application.KitOperations.SignedWrite;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Staff;
+import org.tallystick.application.internal.signin.SignInDesk;
+import org.tallystick.application.internal.signin.StaffRoles;
+import org.tallystick.application.signin.IdentityProvider.ProviderAnswer;
+import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
+import org.tallystick.application.signin.StaffSignIn.FinishSignIn;
+import org.tallystick.application.signin.StaffSignIn.LetBackIn;
+import org.tallystick.application.signin.StaffSignIn.ListSignIns;
+import org.tallystick.application.signin.StaffSignIn.ListStaff;
+import org.tallystick.application.signin.StaffSignIn.PastSignIn;
+import org.tallystick.application.signin.StaffSignIn.ShutOut;
+import org.tallystick.application.signin.StaffSignIn.SignOut;
+import org.tallystick.application.signin.StaffSignIn.SignedIn;
+import org.tallystick.application.signin.StaffSignIn.StaffMember;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** The operations at a town's node and at its auditor's. Each test has persons of its own. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class StaffSignInTest {
+    private static final int TOWN = 0;
+    private static final int AUDITOR = 0;
+    private static final Operation<?> FOR_STAFF = new ListStaff(false);
+
+    private volatile MadeUpProvider persons = new MadeUpProvider().with("Head", "heads");
+    private KitFixture nodes;
+    private Kit town;
+
+    private static final class Defined extends Application {
+        private final Consumer<Definition> definition;
+
+        Defined(Consumer<Definition> definition) {
+            this.definition = definition;
+        }
+
+        @Override
+        public String name() {
+            return "staff";
+        }
+
+        @Override
+        protected void define(Definition application) {
+            definition.accept(application);
+        }
+    }
+
+    /** Lets a test add persons, and change their groups. */
+    private final class ChangingProvider implements IdentityProvider {
+        @Override
+        public URI begin(Attempt attempt, boolean anew) {
+            return persons.begin(attempt, anew);
+        }
+
+        @Override
+        public Authenticated finish(Attempt attempt, ProviderAnswer callback) {
+            return persons.finish(attempt, callback);
+        }
+    }
+
+    private static Signer keyOf(Application.Definition application, String name) {
+        return application.setup().values().signer(name);
+    }
+
+    private void define(Application.Definition application) {
+        if (application.kit().organisation().equals("Assen")) {
+            town = application.kit();
+        }
+        StaffSignIn.of(new ChangingProvider(), keyOf(application, StaffSignIn.SIGNER))
+                .role("welfare", "officer")
+                .role("heads", "auditor")
+                .supervisor("auditor")
+                .install(application);
+    }
+
+    @BeforeAll
+    void open(@TempDir Path directory) {
+        nodes = new KitFixture(directory, () -> new Defined(this::define), "Assen");
+        nodes.open(UnaryOperator.identity());
+    }
+
+    @AfterAll
+    void close() {
+        nodes.close();
+    }
+
+    private ApplicationClient signedIn(int node, String name) {
+        ApplicationClient client = nodes.stranger(node);
+        MadeUpProvider.signIn(client, name);
+        return client;
+    }
+
+    private ApplicationClient newOfficer(String name) {
+        persons = persons.with(name, "welfare");
+        return signedIn(TOWN, name);
+    }
+
+    private static Staff staffOf(ApplicationClient client) {
+        return client.call(new AboutKit()).staff().orElseThrow();
+    }
+
+    private static StaffMember listed(ApplicationClient reader, Staff staff) {
+        return reader.call(new ListStaff(true)).stream()
+                .filter(member -> member.staff().person().equals(staff.person()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<AccountId> holdersOf(String role) {
+        return town.query(new AccessContract.HoldersOf(role, Optional.empty())).stream()
+                .map(held -> held.holder().account())
+                .toList();
+    }
+
+    private static void assertRefused(ApplicationClient client, Operation<?> operation, String reason) {
+        assertThatThrownBy(() -> client.call(operation)).hasMessage(reason);
+    }
+
+    private static FinishSignIn finish(String state, String name) {
+        return new FinishSignIn(state, new ProviderAnswer(Optional.of(name), Optional.empty(), Optional.empty()));
+    }
+
+    @Test
+    void simultaneousFirstSignInsAreOnePerson() {
+        persons = persons.with("Anna", "welfare");
+        List<CompletableFuture<SignedIn>> signIns = Stream.generate(() -> nodes.stranger(TOWN))
+                .limit(4)
+                .map(client -> CompletableFuture.supplyAsync(
+                        () -> MadeUpProvider.signIn(client, "Anna"), task -> new Thread(task).start()))
+                .toList();
+
+        List<Staff> staff =
+                signIns.stream().map(done -> done.join().staff()).distinct().toList();
+
+        assertThat(staff).extracting(Staff::name).containsExactly("Anna");
+        assertThat(town.dossiers().history(staff.get(0).person(), Staff.StaffName.class))
+                .hasSize(1);
+    }
+
+    @Test
+    void aKeyFinishesOnlyItsOwnAttemptAndStaysWithItsPerson() {
+        ApplicationClient bram = newOfficer("Bram");
+        ApplicationClient thief = nodes.stranger(TOWN);
+        String state = bram.call(new BeginSignIn(false)).state();
+
+        assertRefused(thief, finish(state, "Bram"), "SignInExpired");
+        assertRefused(thief, FOR_STAFF, "NotAllowed");
+        assertRefused(bram, finish(state, "Head"), "OtherPerson");
+        assertRefused(bram, finish(state, "Nobody"), "ProviderRefused");
+        assertThat(town.hasRole(bram.account(), "auditor")).isFalse();
+    }
+
+    @Test
+    void signingOutRevokesTheRolesOfThatKeyAndTheAuditorSeesIt() {
+        ApplicationClient home = newOfficer("Cor");
+        ApplicationClient office = signedIn(TOWN, "Cor");
+        Staff cor = staffOf(home);
+
+        home.call(new SignOut());
+
+        assertRefused(home, FOR_STAFF, "NotAllowed");
+        assertThat(holdersOf("reader")).contains(office.account()).doesNotContain(home.account());
+        ApplicationClient auditor = signedIn(AUDITOR, "Head");
+        assertThat(listed(auditor, cor).staff().name()).isEqualTo("Cor");
+        assertThat(listed(auditor, cor).roles()).containsExactly("officer");
+        List<PastSignIn> signIns = auditor.call(new ListSignIns(true, cor.person()));
+        assertThat(signIns).extracting(PastSignIn::key).containsExactly(office.account(), home.account());
+        assertThat(signIns).extracting(past -> past.revokedAt().isPresent()).containsExactly(false, true);
+    }
+
+    @Test
+    void aSupervisorShutsAPersonOutOfAllBrowsersUntilLetBackIn() {
+        ApplicationClient home = newOfficer("Dirk");
+        ApplicationClient office = signedIn(TOWN, "Dirk");
+        ApplicationClient head = signedIn(TOWN, "Head");
+        Staff dirk = staffOf(home);
+        assertRefused(home, new ShutOut(staffOf(head).person(), 1), "NotAllowed");
+        assertRefused(head, new ShutOut(dirk.person(), 367), "OutOfRange");
+        assertRefused(head, new ShutOut(Hash.ZERO, 1), "NotFound");
+
+        head.call(new ShutOut(dirk.person(), 30));
+
+        assertRefused(home, FOR_STAFF, "NotAllowed");
+        assertRefused(office, FOR_STAFF, "NotAllowed");
+        assertThatThrownBy(() -> signedIn(TOWN, "Dirk")).hasMessage("PersonShutOut");
+        assertThat(listed(head, dirk).shutOutUntil()).isPresent();
+
+        head.call(new LetBackIn(dirk.person()));
+        assertThat(MadeUpProvider.signIn(home, "Dirk").staff()).isEqualTo(dirk);
+    }
+
+    @Test
+    void aPersonWhoHasLeftAllGroupsLosesAllBrowsers() {
+        ApplicationClient home = newOfficer("Els");
+        persons = persons.with("Els", "canteen");
+
+        assertThatThrownBy(() -> signedIn(TOWN, "Els")).hasMessage("NoStaffRole");
+        assertRefused(home, FOR_STAFF, "NotAllowed");
+    }
+
+    @Test
+    void aRepeatedRequestDoesNotSignInAgain() {
+        persons = persons.with("Fien", "welfare");
+        ApplicationClient fien = nodes.stranger(TOWN);
+        FinishSignIn finish = finish(fien.call(new BeginSignIn(false)).state(), "Fien");
+        SignedWrite signed = fien.sign(finish);
+        fien.send(finish, signed);
+        fien.call(new SignOut());
+
+        fien.send(finish, signed);
+
+        assertRefused(fien, FOR_STAFF, "NotAllowed");
+    }
+
+    @Test
+    void rolesEndCanBeRenewedAndLeaveTheStateLater() {
+        ApplicationClient renewing = newOfficer("Gijs");
+        ApplicationClient left = signedIn(TOWN, "Gijs");
+
+        nodes.advance(Duration.ofDays(3));
+        assertRefused(renewing, FOR_STAFF, "NotAllowed");
+        MadeUpProvider.signIn(renewing, "Gijs");
+        StaffRoles roles = new StaffRoles("Assen", Map.of("officer", Set.of()));
+        new SignInDesk(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO).removeEndedRoles();
+
+        assertThat(holdersOf("officer")).contains(renewing.account()).doesNotContain(left.account());
+    }
+
+    @Test
+    void anApplicationDoesNotStartWithASignInThatIsUnsafe(@TempDir Path directory) {
+        Consumer<Application.Definition> unsafe = application -> {
+            StaffSignIn withServiceKey = StaffSignIn.of(persons, keyOf(application, Application.SERVICE));
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> withServiceKey.role("a", "officer").install(application))
+                    .withMessageContaining("another key");
+            application.setup().gateway().orElseThrow().address(URI.create("https://town.example.org"));
+            StaffSignIn madeUp = StaffSignIn.of(persons, keyOf(application, StaffSignIn.SIGNER));
+            madeUp.role("a", "officer").install(application);
+        };
+        try (KitFixture inPublic = new KitFixture(directory, () -> new Defined(unsafe), "Assen")) {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> inPublic.start(0))
+                    .withMessageContaining("made-up");
+        }
+    }
+
+    @Test
+    void staffGetNoRoleOfAServiceAndNoEndlessSignIn() {
+        StaffSignIn signIn = StaffSignIn.of(persons, PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]));
+
+        for (String role : List.of("registrar", "clerk", "root", "officer-admin", "")) {
+            assertThatIllegalArgumentException().isThrownBy(() -> signIn.role("welfare", role));
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> signIn.lifetime(Duration.ofDays(2)));
+        assertThatIllegalArgumentException().isThrownBy(() -> signIn.supervisor("manager"));
+    }
+}
