@@ -19,7 +19,7 @@ export default {
   budget: 'Budget',
   save: 'Save',
 
-  'dossier.Member': 'Member',
+  'dossier.Borrower': 'Member',
   'field.name': 'Name',
   'field.street': 'Street',
   'field.iban': 'IBAN',

@@ -19,7 +19,7 @@ export default {
   budget: 'Budget',
   save: 'Opslaan',
 
-  'dossier.Member': 'Lid',
+  'dossier.Borrower': 'Lid',
   'field.name': 'Naam',
   'field.street': 'Straat',
   'field.iban': 'IBAN',

@@ -14,7 +14,7 @@ export const name = () => t('desk');
 
 export const screens = {
   '': { tab: t('members'), title: t('members'), draw: drawMembers },
-  member: { under: '', title: t('dossier.Member'), draw: drawMember },
+  member: { under: '', title: t('dossier.Borrower'), draw: drawMember },
   letters: { tab: t('letters'), title: t('letters'), draw: drawLetters },
   use: { tab: t('use'), title: t('use'), draw: drawUse },
   ...oversightScreens,

@@ -13,6 +13,7 @@ import { find } from './widgets.js';
  * @property {Role} role
  * @property {Screen} screen
  * @property {boolean} isOpen whether the role's gate has let the reader in, which shows the navigation
+ * @property {boolean} hasStorage whether the browser has passed its check
  * @property {Child} content
  */
 
@@ -34,7 +35,7 @@ export function showPage(application, page, message) {
   fill(
     find(document, 'header'),
     skipLink(main),
-    signInBar(),
+    page.hasStorage && signInBar(),
     topBar(application, page.role),
     page.isOpen && navigation(page),
   );

@@ -4,7 +4,8 @@ import { read } from './operations.js';
 import { t } from './texts.js';
 
 /** The operation `DrawQrCodes` takes at most this many. */
-const TEXTS_IN_A_REQUEST = 100;
+const MAX_TEXTS = 100;
+const MAX_CHARACTERS = 10_000;
 
 /**
  * @param {string} text 1 to 1,000 characters of ASCII
@@ -23,8 +24,10 @@ export async function qrCode(text) {
 export async function qrCodes(texts) {
   /** @type {{size: number, path: string}[]} */
   const patterns = [];
-  for (let start = 0; start < texts.length; start += TEXTS_IN_A_REQUEST) {
-    patterns.push(...(await read('DrawQrCodes', { texts: texts.slice(start, start + TEXTS_IN_A_REQUEST) })));
+  const longest = texts.reduce((length, text) => Math.max(length, text.length), 1);
+  const batch = Math.min(MAX_TEXTS, Math.floor(MAX_CHARACTERS / longest)) || 1;
+  for (let start = 0; start < texts.length; start += batch) {
+    patterns.push(...(await read('DrawQrCodes', { texts: texts.slice(start, start + batch) })));
   }
   const picture = { class: 'qr', role: 'img', 'aria-label': t('common.qrCode'), 'shape-rendering': 'crispEdges' };
   return patterns.map(({ size, path }) =>

@@ -153,12 +153,13 @@ async function buildPage(signal) {
   const roleId = Object.hasOwn(application.roles, address.roleId) ? address.roleId : '';
   const screen = { title: t('frame.cannotOpen'), draw: () => null };
   /** @type {Page} */
-  const page = { roleId, role: { screens: {}, narrow: true }, screen, isOpen: false, content: null };
+  const page = { roleId, role: { screens: {}, narrow: true }, screen, isOpen: false, hasStorage: false, content: null };
   try {
     const reason = await obstacle;
     if (reason) {
       refuse(reason);
     }
+    page.hasStorage = true;
     page.role = await (application.roles[roleId] ?? refuse('NoSuchScreen'))();
     const { code, ...others } = parameters;
     if (code && !signal.aborted) {
