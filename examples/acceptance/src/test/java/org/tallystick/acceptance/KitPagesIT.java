@@ -15,9 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Mandate;
+import org.tallystick.application.PrintedCode;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.Call;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
@@ -65,9 +70,10 @@ class KitPagesIT extends InBrowser {
     @Test
     void twoPersonsChangeMembersWhoThenGetLettersAndUseThem() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(directory)
-                        .names(ORGANISATION)
+                        .validators(1).names(ORGANISATION)
                         .contract(new DossierContract())
-                        .genesis(genesis -> new LendingLibrary().amendGenesis(genesis.closedNetwork()))
+                        .genesis(Genesis.Builder::closedNetwork)
+                        .builtInContracts(AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID)
                         .found();
                 NodeSettings settings = settingsOf(cluster)) {
             start(cluster, settings);
@@ -252,6 +258,9 @@ class KitPagesIT extends InBrowser {
         see(phone, "Deze code klopt niet.");
         see(phone, "Deze browser kan u vergeten");
         inspect(phone, "kit-code-nl");
+        phone.getByLabel("Code uit uw brief").fill(PrintedCode.random('A').text());
+        press(phone, "Begin");
+        see(phone, "Geen van onze 3 brieven heeft deze code.");
         phone.getByLabel("Code uit uw brief").fill(code.toLowerCase(Locale.ROOT).replace('0', 'o'));
         press(phone, "Begin");
         see(phone, "Beste ");

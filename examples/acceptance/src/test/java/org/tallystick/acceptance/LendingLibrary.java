@@ -125,6 +125,6 @@ public final class LendingLibrary extends Application {
                 .filter(listed -> PrintedCode.parse(listed.code()).equals(PrintedCode.parse(activate.code())))
                 .map(listed -> listed.member().name())
                 .findFirst()
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.refusal("UnknownCode", "letters", NEWCOMERS.size()));
     }
 }

@@ -19,6 +19,7 @@ export default {
   budget: 'Budget',
   save: 'Save',
 
+  'reason.UnknownCode': 'None of our {letters} letters has this code.',
   'dossier.Borrower': 'Member',
   'field.name': 'Name',
   'field.street': 'Street',

@@ -19,6 +19,7 @@ export default {
   budget: 'Budget',
   save: 'Opslaan',
 
+  'reason.UnknownCode': 'Geen van onze {letters} brieven heeft deze code.',
   'dossier.Borrower': 'Lid',
   'field.name': 'Naam',
   'field.street': 'Straat',

@@ -5,7 +5,7 @@ import { language } from '../../words.js';
 import { wordsFor } from './language.js';
 import { t } from './texts.js';
 
-/** @typedef {Partial<LedgerError> & {values?: Record<string, any>}} Problem anything that was thrown; only a bug has no `reason` */
+/** @typedef {Partial<LedgerError>} Problem anything that was thrown; only a bug has no `reason` */
 
 const INTERNAL_SERVER_ERROR = 500;
 

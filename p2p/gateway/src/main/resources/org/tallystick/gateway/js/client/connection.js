@@ -223,7 +223,8 @@ export class Connection {
     if (!contentType.startsWith('application/problem+json') || !problem?.reason) {
       throw notFromGateway(response);
     }
-    throw new LedgerError(problem.reason, problem.detail, { status: response.status, revert: problem.revert });
+    const { reason, detail, revert, values } = problem;
+    throw new LedgerError(reason, detail, { status: response.status, revert, ...(values && { values }) });
   }
 
   /**

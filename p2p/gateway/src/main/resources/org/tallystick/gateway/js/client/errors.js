@@ -30,6 +30,7 @@ export function safeText(text) {
  * @property {unknown} [cause]
  * @property {number} [status]
  * @property {ContractRecord} [revert]
+ * @property {Record<string, any>} [values]
  * @property {number} [revertedPart]
  * @property {string} [id]
  * @property {SignedTransaction} [transaction]
@@ -56,6 +57,8 @@ export class LedgerError extends Error {
     this.status;
     /** @type {ContractRecord | undefined} the contract's reason with its values, if a call or query has reverted */
     this.revert;
+    /** @type {Record<string, any> | undefined} what an application has said with its refusal, such as `triesLeft` */
+    this.values;
     /** @type {number | undefined} for several calls in one transaction: the place of the one that reverted, from 0 */
     this.revertedPart;
     /** @type {string | undefined} the id of a transaction that has reverted or failed, or whose outcome is unknown */
