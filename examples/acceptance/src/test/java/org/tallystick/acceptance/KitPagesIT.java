@@ -1,13 +1,18 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import com.microsoft.playwright.TimeoutError;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,6 +25,7 @@ import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.Call;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
@@ -73,7 +79,7 @@ class KitPagesIT extends InBrowser {
                         .validators(1).names(ORGANISATION)
                         .contract(new DossierContract())
                         .genesis(Genesis.Builder::closedNetwork)
-                        .builtInContracts(AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID)
+                        .builtInContracts(TokenContract.ID, AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID)
                         .found();
                 NodeSettings settings = settingsOf(cluster)) {
             start(cluster, settings);
@@ -89,6 +95,11 @@ class KitPagesIT extends InBrowser {
             refuseABrowserWithoutStorage();
             List.copyOf(browser.contexts()).forEach(context -> context.close());
             cluster.stopAll();
+        } catch (TimeoutError e) {
+            List<String> shown = browser.contexts().stream()
+                    .map(context -> context.pages().get(0).innerText("body"))
+                    .toList();
+            throw new AssertionError("the pages show " + shown + ", after " + errors, e);
         }
         assertThat(errors).isEmpty();
     }
@@ -116,8 +127,12 @@ class KitPagesIT extends InBrowser {
                         List.of(cluster.identity(0).nodeId().key()))
                 .office(LendingLibrary.ROLE)
                 .signIn(accountOf(settings, StaffSignIn.SIGNER), LendingLibrary.ROLE);
-        cluster.start(0, node -> settings.addServices(node, Optional.of(SqlProjection.embedded(directory.resolve("lists")))));
+        cluster.start(0, node -> settings.addServices(node.holdFor(ORGANISATION), Optional.of(SqlProjection.embedded(directory.resolve("lists")))));
         cluster.decide(mandate.calls().toArray(Call<?>[]::new));
+        for (Shelf shelf : Shelf.values()) {
+            RulesOf rules = new RulesOf(shelf.dataClass(ORGANISATION));
+            await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO).until(() -> cluster.node(0).query(rules).join().invited().isEmpty());
+        }
     }
 
     private static void press(Page page, String button) {
