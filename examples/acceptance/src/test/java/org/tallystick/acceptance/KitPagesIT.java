@@ -4,38 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.tallystick.application.DossierContract.Shelf;
-import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
-import com.microsoft.playwright.TimeoutError;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract;
+import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.Mandate;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.signin.StaffSignIn;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Genesis;
-import org.tallystick.contract.token.TokenContract;
-import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.projection.SqlProjection;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.codec.AccountCodec;
-import java.util.Locale;
-import com.microsoft.playwright.Route;
+import org.tallystick.projection.SqlProjection;
 
 /** The kit's pages, through {@link LendingLibrary}: Anna works in English at a desk, and Bram in Dutch on a phone. */
 class KitPagesIT extends InBrowser {
@@ -76,10 +76,12 @@ class KitPagesIT extends InBrowser {
     @Test
     void twoPersonsChangeMembersWhoThenGetLettersAndUseThem() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(directory)
-                        .validators(1).names(ORGANISATION)
+                        .validators(1)
+                        .names(ORGANISATION)
                         .contract(new DossierContract())
                         .genesis(Genesis.Builder::closedNetwork)
-                        .builtInContracts(TokenContract.ID, AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID)
+                        .builtInContracts(
+                                TokenContract.ID, AttachmentsContract.ID, AccountsContract.ID, ApprovalsContract.ID)
                         .found();
                 NodeSettings settings = settingsOf(cluster)) {
             start(cluster, settings);
@@ -110,14 +112,18 @@ class KitPagesIT extends InBrowser {
         return new NodeSettings(
                 "",
                 Map.of(
-                        Setting.DIRECTORY, cluster.directory(0).toString(),
-                        Setting.APPLICATION, LendingLibrary.NAME,
-                        Setting.GATEWAY_LISTEN, listen),
+                        Setting.DIRECTORY,
+                        cluster.directory(0).toString(),
+                        Setting.APPLICATION,
+                        LendingLibrary.NAME,
+                        Setting.GATEWAY_LISTEN,
+                        listen),
                 Map.of(Application.ORGANISATION, ORGANISATION));
     }
 
     private static AccountId accountOf(NodeSettings settings, String signer) {
-        return AccountCodec.idOf(settings.applicationValues().orElseThrow().signer(signer).publicKey());
+        return AccountCodec.idOf(
+                settings.applicationValues().orElseThrow().signer(signer).publicKey());
     }
 
     private void start(LocalCluster cluster, NodeSettings settings) {
@@ -127,16 +133,24 @@ class KitPagesIT extends InBrowser {
                         List.of(cluster.identity(0).nodeId().key()))
                 .office(LendingLibrary.ROLE)
                 .signIn(accountOf(settings, StaffSignIn.SIGNER), LendingLibrary.ROLE);
-        cluster.start(0, node -> settings.addServices(node.holdFor(ORGANISATION), Optional.of(SqlProjection.embedded(directory.resolve("lists")))));
+        cluster.start(
+                0,
+                node -> settings.addServices(
+                        node.holdFor(ORGANISATION), Optional.of(SqlProjection.embedded(directory.resolve("lists")))));
         cluster.decide(mandate.calls().toArray(Call<?>[]::new));
         for (Shelf shelf : Shelf.values()) {
             RulesOf rules = new RulesOf(shelf.dataClass(ORGANISATION));
-            await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO).until(() -> cluster.node(0).query(rules).join().invited().isEmpty());
+            await().atMost(Duration.ofSeconds(60))
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> cluster.node(0).query(rules).join().invited().isEmpty());
         }
     }
 
     private static void press(Page page, String button) {
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button).setExact(true)).click();
+        page.getByRole(
+                        AriaRole.BUTTON,
+                        new Page.GetByRoleOptions().setName(button).setExact(true))
+                .click();
     }
 
     private static void follow(Page page, String link) {
@@ -184,7 +198,8 @@ class KitPagesIT extends InBrowser {
         inspect(anna, "kit-table-en");
         press(anna, "Next");
         see(anna, "3 to 3 of 3");
-        Path exported = anna.waitForDownload(() -> press(anna, "Download as CSV")).path();
+        Path exported =
+                anna.waitForDownload(() -> press(anna, "Download as CSV")).path();
         assertThat(Files.readAllLines(exported)).hasSize(4).endsWith("\"'=Bakker <b>\",\"Kerkplein 9\",\"120.00\"");
     }
 
@@ -203,8 +218,10 @@ class KitPagesIT extends InBrowser {
         follow(bram, "Goedkeuren");
         follow(bram, "Lid wijzigen");
         see(bram, "Teruggaven voor Émile Jansen gaan naar een andere rekening.");
-        assertThat(bram.locator("del").allTextContents()).containsExactlyInAnyOrder("NL39RABO0300065264", "€\u00a09,00");
-        assertThat(bram.locator("ins").allTextContents()).containsExactlyInAnyOrder("NL02ABNA0123456789", "€\u00a012,50");
+        assertThat(bram.locator("del").allTextContents())
+                .containsExactlyInAnyOrder("NL39RABO0300065264", "€\u00a09,00");
+        assertThat(bram.locator("ins").allTextContents())
+                .containsExactlyInAnyOrder("NL02ABNA0123456789", "€\u00a012,50");
         inspect(bram, "kit-order-nl");
         approve(bram);
     }
@@ -214,7 +231,9 @@ class KitPagesIT extends InBrowser {
         bram.route("**/OrderCalls", route -> {
             String calls = route.fetch().text();
             String altered = calls.replaceFirst("(\"call\":\"\\w+)\\w{8}\"", "$100000000\"");
-            route.fulfill(new Route.FulfillOptions().setContentType("application/json").setBody(altered));
+            route.fulfill(new Route.FulfillOptions()
+                    .setContentType("application/json")
+                    .setBody(altered));
         });
         follow(bram, "Goedkeuren");
         follow(bram, "Lid wijzigen");
@@ -257,10 +276,13 @@ class KitPagesIT extends InBrowser {
                 .toList();
         Path pdf = directory.resolve("letters.pdf");
         anna.pdf(new Page.PdfOptions().setPath(pdf).setPreferCSSPageSize(true));
-        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString()))).containsPattern("Pages: +3\n").contains("(A4)");
+        assertThat(Programs.run(new ProcessBuilder("pdfinfo", pdf.toString())))
+                .containsPattern("Pages: +3\n")
+                .contains("(A4)");
         String sheet = Path.of("target", "screenshots", "kit-letter").toString();
         Programs.run(new ProcessBuilder("pdftoppm", "-png", "-r", "100", "-singlefile", pdf.toString(), sheet));
-        assertThat(Programs.run(new ProcessBuilder("zbarimg", "--quiet", "--raw", sheet + ".png")).lines())
+        assertThat(Programs.run(new ProcessBuilder("zbarimg", "--quiet", "--raw", sheet + ".png"))
+                        .lines())
                 .contains(codes.get(0));
         assertThat(anna.evaluate(SCAN)).isEqualTo(codes.get(0));
         return codes.get(0);
@@ -300,7 +322,8 @@ class KitPagesIT extends InBrowser {
 
     private void refuseABrowserWithoutStorage() {
         Page page = visitor("en", PHONE, address);
-        page.addInitScript("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('', 'SecurityError'); } })");
+        page.addInitScript(
+                "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('', 'SecurityError'); } })");
         page.reload();
         see(page, "This browser lets us store nothing.");
     }

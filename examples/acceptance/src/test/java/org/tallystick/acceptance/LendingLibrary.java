@@ -79,7 +79,10 @@ public final class LendingLibrary extends Application {
         application.order(CHANGE);
         application.oversight(ROLE);
         application.read(Members.class, staff, (members, request) -> members());
-        application.read(OneMember.class, staff, (member, request) -> listed(kit.dossiers().get(member.id(), Borrower.class)));
+        application.read(
+                OneMember.class,
+                staff,
+                (member, request) -> listed(kit.dossiers().get(member.id(), Borrower.class)));
         application.write(AddMembers.class, staff, (add, request) -> addMembers(request));
         application.write(ChangeMember.class, staff, this::change);
         application.write(Activate.class, Access.ANYONE, this::activate);
@@ -97,13 +100,18 @@ public final class LendingLibrary extends Application {
     }
 
     private Listed listed(Version<Borrower> version) {
-        return new Listed(version.id(), PrintedCode.of('A', kit.secret("letter " + version.id())).text(), version.value());
+        return new Listed(
+                version.id(),
+                PrintedCode.of('A', kit.secret("letter " + version.id())).text(),
+                version.value());
     }
 
     private Orders.Draft addMembers(WriteRequest request) {
         List<Orders.Step> steps = new ArrayList<>();
-        for (Version<Borrower> draft : request.draftAll(NEWCOMERS.stream().map(Edit::create).toList())) {
-            steps.add(kit.dossiers().adoption(draft).and(new TokenContract.Issue("LOAN", kit.service(), Amount.of(10))));
+        for (Version<Borrower> draft :
+                request.draftAll(NEWCOMERS.stream().map(Edit::create).toList())) {
+            steps.add(
+                    kit.dossiers().adoption(draft).and(new TokenContract.Issue("LOAN", kit.service(), Amount.of(10))));
         }
         return request.prepare(NEW_MEMBERS, steps);
     }
@@ -116,7 +124,8 @@ public final class LendingLibrary extends Application {
 
     private static List<Note> warnings(Orders.Content order) {
         return order.adoptions(Borrower.class).stream()
-                .map(adoption -> Note.warning("OtherAccount", "name", adoption.after().value().name()))
+                .map(adoption -> Note.warning(
+                        "OtherAccount", "name", adoption.after().value().name()))
                 .toList();
     }
 
