@@ -39,7 +39,7 @@ class ShippedWordingTest {
                     "balances"));
 
     /** Being rewritten. */
-    private static final Set<String> NOT_YET = Set.of("Entitlement", "Casework");
+    private static final Set<String> NOT_YET = Set.of("Casework");
 
     private record Shipped(Path source, String packageName, String name) {}
 

@@ -1,39 +1,35 @@
 package org.tallystick.contracts.entitlement;
 
-import static org.tallystick.contracts.entitlement.EntitlementChecks.running;
-
-import java.util.List;
-import java.util.Optional;
-import org.tallystick.contract.StateMap;
-import org.tallystick.contract.StateReader;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 
 /**
  * Schemes in which a town grants people a budget in euros, or a number of uses, for a purpose. They spend it at admitted shops,
- * which the town pays later. The name of a scheme, such as {@code delft/kindpakket/2026}, is the scope of two roles: {@link
- * #ISSUER} and {@link #PAYER}.
+ * which the town pays later.
  *
- * <p>{@link EntitlementRecords} documents each call and query. Amounts are in the units of a scheme unless they are said to
- * be cents. Stateless, and safe for use by several threads.
+ * <p>The records stand in {@link SchemeRecords}, {@link RightRecords}, {@link PaymentRecords}, {@link PayoutRecords} and {@link
+ * HolderRecords}. This class inherits them all: write {@code Entitlement.Pay}, or import that statically.
+ *
+ * <p>The name of a scheme is the scope of three roles. The amount of a role, in cents, bounds the sum of all that its holder
+ * ever does with it. Stateless, and safe for use by several threads.
  */
-public final class Entitlement extends EntitlementRecords {
-    /** The role that runs a scheme: its terms, shops and rights. Its amount is the most that one right may be worth, in cents. */
+public final class Entitlement extends HolderRecords {
+    /** The role that runs a scheme: its terms, shops, rights and cards. It counts only in an order that two have approved. */
     public static final String ISSUER = "issuer";
 
-    /** The role that pays shops out. Its amount is the most that one payout may be, in cents. */
+    /** The role that pays out, and books what the bank has done. It counts only in an order that two have approved. */
     public static final String PAYER = "payer";
 
-    private static final int DEFAULT_LATE_DAYS = 7;
-    private static final int MAX_DUE = 100;
+    /** The role of a service's key. It stops things, decides on what holders have signed, and notes debits. */
+    public static final String CLERK = "clerk";
 
-    private final int lateDays;
+    private static final int DEFAULT_LATE_DAYS = 7;
+    private static final int MAX_LATE_DAYS = 366;
 
     /**
      * What a release of the contract chooses.
      *
      * @param version from 1
-     * @param lateDays the days that a shop has to enter a sale that it made offline or on paper
+     * @param lateDays the days that a shop has to enter a sale that it made offline or on paper, from 1 to 366
      */
     public record Settings(int version, int lateDays) {}
 
@@ -42,96 +38,118 @@ public final class Entitlement extends EntitlementRecords {
         this(new Settings(1, DEFAULT_LATE_DAYS));
     }
 
-    /** A version with other settings. */
+    /**
+     * A version with other settings.
+     *
+     * @throws IllegalArgumentException when they are out of bounds
+     */
     public Entitlement(Settings settings) {
         super("entitlement", settings.version(), settings);
-        this.lateDays = settings.lateDays();
-        // The order of the tables is part of the encoding.
-        EntitlementTables tables = new EntitlementTables(
+        if (settings.lateDays() < 1 || settings.lateDays() > MAX_LATE_DAYS) {
+            throw new IllegalArgumentException("lateDays is from 1 to " + MAX_LATE_DAYS);
+        }
+        labels("en", EntitlementEnglish.LABELS);
+        labels("nl", EntitlementDutch.LABELS);
+        EntitlementTables tables = makeTables();
+        Authority authority = new Authority(tables.mandates());
+        RefundRules refunds = new RefundRules(tables, authority);
+        BookingRules bookings = new BookingRules(tables, authority, refunds);
+        CardRules cards = new CardRules(tables, authority);
+        ClaimRules claims = new ClaimRules(tables, authority, bookings);
+        registerSchemes(new SchemeRules(tables, authority), new ShopRules(tables, authority));
+        registerRights(new RightRules(tables, authority, cards), cards);
+        registerPayments(new TillRules(tables, bookings, settings.lateDays()), bookings, claims);
+        registerCash(refunds, new PayoutRules(tables, authority, refunds));
+        act(Relay.class, new HolderRules(tables, cards, bookings, claims)::relay);
+        registerLookups(tables);
+    }
+
+    /** The order of the tables is part of the encoding. */
+    private EntitlementTables makeTables() {
+        return new EntitlementTables(
                 table("plans", Scheme.class, Plan.class),
-                table("rights", Owner.class, Right.class),
-                lookup("cards", Member.class, Card.class),
-                table("shops", Member.class, Shop.class),
-                lookup("payments", PaymentId.class, Payment.class),
+                lookup("days", SchemeDay.class, Turnover.class),
+                lookup("mandates", Mandate.class, Sum.class),
+                lookup("accounts", AccountId.class, EntitlementTables.Usage.class),
+                lookup("shops", ShopId.class, Shop.class),
+                lookup("admissions", Payee.class, Admission.class),
                 lookup("limits", Sold.class, Limits.class),
-                lookup("sold", Sold.class, Amount.class),
+                lookup("sold", Sold.class, Sum.class),
+                lookup("rights", AccountId.class, Right.class),
+                lookup("letters", LetterId.class, Letter.class),
+                lookup("cards", AccountId.class, Card.class),
+                lookup("payments", PaymentId.class, Payment.class),
+                lookup("bills", Bill.class, PaymentId.class),
                 table("deadlines", Deadline.class, Boolean.class),
-                lookup("periods", AccountId.class, Long.class),
-                lookup("payouts", PayoutId.class, Payout.class));
-        registerSchemeCalls(new SchemeRules(tables));
-        registerPaymentCalls(new PaymentRules(tables));
-        registerPayoutCalls(new PayoutRules(tables));
-        registerQueries(tables);
+                lookup("balances", Payee.class, Balance.class),
+                table("counterClaims", CounterClaimId.class, PaymentId.class),
+                table("offsets", Payee.class, Boolean.class),
+                table("periods", PeriodId.class, Period.class),
+                lookup("payouts", PayoutId.class, Payout.class),
+                lookup("entries", EntryId.class, Payee.class));
     }
 
-    private void registerSchemeCalls(SchemeRules rules) {
-        act(SetScheme.class, rules::setScheme);
-        act(SetLimits.class, rules::setLimits);
-        act(Join.class, rules::join);
-        act(Admit.class, rules::admit);
-        act(Issue.class, rules::issue);
-        act(Correct.class, rules::correct);
-        act(SetCard.class, rules::setCard);
-        act(IssueCoupon.class, rules::issueCoupon);
+    private void registerSchemes(SchemeRules schemes, ShopRules shops) {
+        act(SetScheme.class, schemes::setScheme);
+        act(SetState.class, schemes::setState);
+        act(Pause.class, schemes::pause);
+        act(SetLimits.class, schemes::setLimits);
+        query(Spendable.class, schemes::spendable);
+        act(Join.class, (join, context) -> shops.wish(context, join.scheme(), Wish.JOIN));
+        act(Leave.class, (leave, context) -> shops.wish(context, leave.scheme(), Wish.LEAVE));
+        act(Admit.class, shops::admit);
+        act(Dismiss.class, shops::dismiss);
+        act(Suspend.class, shops::suspend);
+        act(Reinstate.class, shops::reinstate);
     }
 
-    private void registerPaymentCalls(PaymentRules rules) {
-        call(Pay.class, rules::pay);
-        act(Redeem.class, (redeem, context) -> rules.redeem(redeem, context, lateDays));
-        act(ClaimBack.class, rules::claimBack);
-        act(Reimburse.class, rules::reimburse);
-        call(Confirm.class, rules::confirm);
-        call(Cancel.class, rules::cancel);
-        act(Refund.class, rules::refund);
+    private void registerRights(RightRules rights, CardRules cards) {
+        act(Issue.class, rights::issue);
+        act(Correct.class, rights::correct);
+        act(BlockRight.class, rights::block);
+        act(UnblockRight.class, rights::unblock);
+        act(IssueLetter.class, rights::issueLetter);
+        act(RevokeLetter.class, rights::revokeLetter);
+        act(IssueCoupon.class, cards::issueCoupon);
+        act(IssueCard.class, cards::issueCard);
+        act(TopUp.class, cards::topUp);
+        act(BlockCard.class, cards::block);
     }
 
-    private void registerPayoutCalls(PayoutRules rules) {
-        call(PayOut.class, rules::payOut);
-        act(ClosePeriod.class, rules::closePeriod);
-        act(Settle.class, rules::settle);
+    private void registerPayments(TillRules till, BookingRules bookings, ClaimRules claims) {
+        call(Pay.class, till::pay);
+        query(ScanOf.class, till::scan);
+        call(Confirm.class, bookings::confirm);
+        act(Cancel.class, bookings::cancel);
+        query(Due.class, bookings::due);
+        act(ApproveClaim.class, claims::approve);
+        act(EnterBill.class, claims::enter);
     }
 
-    private void registerQueries(EntitlementTables tables) {
-        query(CardOf.class, (query, state) -> tables.cards().get(state, query.card()));
-        query(PlanOf.class, (query, state) -> tables.plans().get(state, query.scheme()));
-        query(RightOf.class, (query, state) -> tables.rights().get(state, query.owner()));
-        query(PaymentOf.class, (query, state) -> tables.payments().get(state, query.payment()));
-        query(ShopOf.class, (query, state) -> tables.shop(state, query.scheme(), query.shop()));
-        query(ScanOf.class, (query, state) -> scan(query, state, tables));
-        query(Due.class, (query, state) -> dueReservations(query, state, tables));
-        query(Spendable.class, (query, state) -> spendable(query, state, tables));
+    private void registerCash(RefundRules refunds, PayoutRules payouts) {
+        act(Refund.class, refunds::refund);
+        act(Offset.class, refunds::offset);
+        act(WriteOff.class, refunds::writeOff);
+        act(Repay.class, payouts::repay);
+        act(PayOut.class, payouts::payOut);
+        act(ClosePeriod.class, payouts::closePeriod);
+        act(NoteDebit.class, payouts::noteDebit);
+        act(Settle.class, payouts::settle);
+        query(OpenPeriodOf.class, (of, state) -> payouts.openPeriod(state, of.town()));
     }
 
-    private static Optional<AtTill> scan(ScanOf query, StateReader state, EntitlementTables tables) {
-        Scheme scheme = query.card().scheme();
-        Shop shop = tables.shop(state, scheme, query.shop());
-        Optional<Card> card = tables.cards().get(state, query.card());
-        if (card.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<Right> right =
-                tables.rights().get(state, new Owner(scheme, card.get().person()));
-        if (right.isEmpty()) {
-            return Optional.empty();
-        }
-        Plan plan = tables.plans().get(state, scheme).orElseThrow();
-        return Optional.of(new AtTill(card.get(), right.get(), plan, shop.admission()));
-    }
-
-    private static List<Confirm> dueReservations(Due query, StateReader state, EntitlementTables tables) {
-        return tables.deadlines().entries(state).first(MAX_DUE).stream()
-                .map(StateMap.Entry::key)
-                .filter(deadline -> !running(state, query.now()).isBefore(deadline.at()))
-                .map(deadline -> new Confirm(deadline.payment()))
-                .toList();
-    }
-
-    private static Amount spendable(Spendable query, StateReader state, EntitlementTables tables) {
-        return tables.plans()
-                .get(state, query.scheme())
-                .filter(plan -> plan.state() != State.CLOSED)
-                .filter(plan -> running(state, query.now()).isBefore(plan.end()))
-                .map(plan -> plan.budget().left())
-                .orElse(Amount.ZERO);
+    private void registerLookups(EntitlementTables tables) {
+        query(PlanOf.class, (of, state) -> tables.plans().get(state, of.scheme()));
+        query(UsedOf.class, (of, state) -> new Sum(EntitlementTables.sum(state, tables.mandates(), of.mandate())));
+        query(ShopOf.class, (of, state) -> tables.shop(state, of.town(), of.shop()));
+        query(AdmissionOf.class, (of, state) -> tables.admission(state, new Payee(of.scheme(), of.shop())));
+        query(RightOf.class, (of, state) -> tables.rights().get(state, of.right()));
+        query(LetterOf.class, (of, state) -> tables.letters().get(state, new LetterId(of.right(), of.parent())));
+        query(CardOf.class, (of, state) -> tables.cards().get(state, of.card()));
+        query(PaymentOf.class, (of, state) -> tables.payments().get(state, of.payment()));
+        query(ClaimOf.class, (of, state) -> tables.bills().get(state, of.bill()));
+        query(BalanceOf.class, (of, state) -> tables.balance(state, of.payee()));
+        query(PeriodOf.class, (of, state) -> tables.periods().get(state, new PeriodId(of.town(), of.period())));
+        query(PayoutOf.class, (of, state) -> tables.payouts().get(state, of.payout()));
     }
 }

@@ -5,10 +5,17 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contracts.entitlement.EntitlementRecords.OutsideTerm;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Plan;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Scheme;
+import org.tallystick.contracts.entitlement.PayoutRecords.NotOpen;
+import org.tallystick.contracts.entitlement.RightRecords.TooSmall;
+import org.tallystick.contracts.entitlement.SchemeRecords.OutsideTerm;
+import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.contracts.entitlement.SchemeRecords.WrongMeasure;
+import org.tallystick.contracts.entitlement.SchemeRecords.WrongState;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 
 /** The checks and sums that the rules of {@link Entitlement} share. A check reverts the call when it fails. */
 final class EntitlementChecks {
@@ -24,20 +31,49 @@ final class EntitlementChecks {
         require(amount.compareTo(limit) <= 0, otherwise);
     }
 
-    /** Checks that the sender is an issuer of the scheme, for any amount. */
-    static void requireIssuer(CallContext context, Scheme scheme) throws ContractRevert {
-        requireIssuer(context, scheme, Amount.ZERO);
+    /** Checks that an amount is something, and no more than is open. */
+    static void requirePartOf(Amount amount, Amount open) throws ContractRevert {
+        require(!amount.isZero() && amount.compareTo(open) <= 0, new NotOpen(open));
     }
 
-    /** Checks that the sender is an issuer of the scheme whose role covers an amount in cents. */
-    static void requireIssuer(CallContext context, Scheme scheme, Amount cents) throws ContractRevert {
-        context.requireRole(Entitlement.ISSUER, scheme.name(), cents);
+    /** The id of the order that makes this call; for a decision of the governors, that of its transaction. */
+    static Hash orderOf(CallContext context) {
+        return context.order().map(CallContext.ApprovedOrder::id).orElse(context.transactionId());
     }
 
-    /** Checks that a time is before the end of the scheme, which every stop of the contract has moved. */
-    static void requireBeforeEnd(CallContext context, Plan plan, Instant at) throws ContractRevert {
-        Instant end = plan.end().plus(context.stoppedFor(context.timestamp()));
-        require(at.isBefore(end), new OutsideTerm(plan.terms().from(), end));
+    /** What a quantity is worth in a scheme; reverts if the scheme counts in something else. */
+    static Amount inCents(Plan plan, Quantity quantity) throws ContractRevert {
+        Rules rules = plan.terms().rules();
+        require(quantity.measure() == rules.measure(), new WrongMeasure(rules.measure()));
+        return quantity.units().times(rules.price().units());
+    }
+
+    /** The same for what must be enough for a payment. */
+    static Amount spendableCents(Plan plan, Quantity quantity) throws ContractRevert {
+        Rules rules = plan.terms().rules();
+        Amount cents = inCents(plan, quantity);
+        requireAtMost(rules.smallest(), cents, new TooSmall(rules.quantity(rules.smallest())));
+        return cents;
+    }
+
+    /** Checks that a scheme still grants rights and issues paper. */
+    static void requireIssuing(CallContext context, Plan plan) throws ContractRevert {
+        require(plan.state() != State.CLOSED, new WrongState(plan.state()));
+        Instant end = endOf(context, plan, context.timestamp());
+        require(context.timestamp().isBefore(end), new OutsideTerm(plan.terms().from(), end));
+    }
+
+    /** Checks that a scheme now takes a sale that was made at a time. */
+    static void requireSelling(StateReader state, Plan plan, Instant now, Instant soldAt) throws ContractRevert {
+        require(plan.state() == State.ACTIVE, new WrongState(plan.state()));
+        Instant from = plan.terms().from();
+        Instant end = endOf(state, plan, now);
+        require(!soldAt.isBefore(from) && soldAt.isBefore(end), new OutsideTerm(from, end));
+    }
+
+    /** The end of a scheme, which every stop of the contract has moved. */
+    private static Instant endOf(StateReader state, Plan plan, Instant now) {
+        return plan.end().plus(state.stoppedFor(now));
     }
 
     /** A time on the running clock, which stands still while the contract is stopped. Ends and deadlines are kept by it. */
@@ -48,5 +84,9 @@ final class EntitlementChecks {
     /** What is left of a limit; zero if more has been used. */
     static Amount remaining(Amount limit, Amount used) {
         return used.compareTo(limit) < 0 ? limit.minus(used) : Amount.ZERO;
+    }
+
+    static Amount lesser(Amount first, Amount second) {
+        return first.compareTo(second) <= 0 ? first : second;
     }
 }

@@ -1,27 +1,50 @@
 package org.tallystick.contracts.entitlement;
 
+import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
+
+import java.util.List;
+import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Budget;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Card;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Deadline;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Limits;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Member;
-import org.tallystick.contracts.entitlement.EntitlementRecords.NoRight;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Owner;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Payment;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PaymentId;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Payout;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PayoutId;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Plan;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Right;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Scheme;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Shop;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Sold;
-import org.tallystick.contracts.entitlement.EntitlementRecords.State;
-import org.tallystick.contracts.entitlement.EntitlementRecords.WrongState;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.PaymentRecords.Deadline;
+import org.tallystick.contracts.entitlement.PaymentRecords.NoPayment;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.Sale;
+import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
+import org.tallystick.contracts.entitlement.PayoutRecords.CounterClaimId;
+import org.tallystick.contracts.entitlement.PayoutRecords.EntryId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Payout;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Period;
+import org.tallystick.contracts.entitlement.PayoutRecords.PeriodId;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardState;
+import org.tallystick.contracts.entitlement.RightRecords.CardUnusable;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterId;
+import org.tallystick.contracts.entitlement.RightRecords.NoRight;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.SchemeRecords.AccountInUse;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
+import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
+import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
+import org.tallystick.contracts.entitlement.SchemeRecords.Mandate;
+import org.tallystick.contracts.entitlement.SchemeRecords.NoScheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SchemeDay;
+import org.tallystick.contracts.entitlement.SchemeRecords.Shop;
+import org.tallystick.contracts.entitlement.SchemeRecords.ShopId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Sold;
+import org.tallystick.contracts.entitlement.SchemeRecords.Sum;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
+import org.tallystick.contracts.entitlement.SchemeRecords.Turnover;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
@@ -29,54 +52,147 @@ import org.tallystick.model.Amount;
  * The state of {@link Entitlement}, with the reads and writes that several of its rules share.
  *
  * @param plans the terms and totals of each scheme
- * @param rights each person's budget in a scheme
- * @param cards the accounts that pay from a right
- * @param shops each shop's admission to a scheme, and its earnings
+ * @param days the turnover of each scheme on each day
+ * @param mandates what each account has used of each role's amount
+ * @param accounts what each known account is, for good
+ * @param shops each shop's suspension and last sale in a town
+ * @param admissions each shop's wish and admission in a scheme
+ * @param limits of a product, under the key without a right
+ * @param sold of a limited product: in all under the key without a right, and to each right
+ * @param rights by their ids
+ * @param letters the letter that counts for each parent of a right
+ * @param cards by their accounts, also those that have ended
  * @param payments every payment, also one that was cancelled
- * @param limits of a product, under the key without a person
- * @param sold the units sold of a product: in all under the key without a person, and to each person
+ * @param bills the payment of each claim
  * @param deadlines the reservations, in the order in which they become due; only the keys matter
- * @param periods the last period that each payer has closed
- * @param payouts what each payer transfers to each shop in a period
+ * @param balances what each payee is owed, owes and has got
+ * @param counterClaims the payments with an uncovered refund
+ * @param offsets the payees that have both earnings and counter-claims; only the keys matter
+ * @param periods each town's periods of payouts
+ * @param payouts what each payee gets in a period
+ * @param entries the marks of the bank entries that were used, and for whom
  */
 record EntitlementTables(
         StateMap<Scheme, Plan> plans,
-        StateMap<Owner, Right> rights,
-        StateMap<Member, Card> cards,
-        StateMap<Member, Shop> shops,
-        StateMap<PaymentId, Payment> payments,
+        StateMap<SchemeDay, Turnover> days,
+        StateMap<Mandate, Sum> mandates,
+        StateMap<AccountId, Usage> accounts,
+        StateMap<ShopId, Shop> shops,
+        StateMap<Payee, Admission> admissions,
         StateMap<Sold, Limits> limits,
-        StateMap<Sold, Amount> sold,
+        StateMap<Sold, Sum> sold,
+        StateMap<AccountId, Right> rights,
+        StateMap<LetterId, Letter> letters,
+        StateMap<AccountId, Card> cards,
+        StateMap<PaymentId, Payment> payments,
+        StateMap<Bill, PaymentId> bills,
         StateMap<Deadline, Boolean> deadlines,
-        StateMap<AccountId, Long> periods,
-        StateMap<PayoutId, Payout> payouts) {
+        StateMap<Payee, Balance> balances,
+        StateMap<CounterClaimId, PaymentId> counterClaims,
+        StateMap<Payee, Boolean> offsets,
+        StateMap<PeriodId, Period> periods,
+        StateMap<PayoutId, Payout> payouts,
+        StateMap<EntryId, Payee> entries) {
 
-    /** The plan of a scheme; reverts if the scheme does not exist. */
-    Plan plan(CallContext context, Scheme scheme) throws ContractRevert {
-        return plans.get(context, scheme).orElseThrow(() -> new ContractRevert(new WrongState(State.WAITING)));
+    /** What an account is to the contract. */
+    enum Usage {
+        SHOP,
+        RIGHT,
+        CARD
     }
 
-    /** The right of a person; reverts if there is none. */
-    Right right(CallContext context, Owner owner) throws ContractRevert {
-        return rights.get(context, owner).orElseThrow(() -> new ContractRevert(new NoRight()));
+    /** The sum under a key; zero at first. */
+    static <K> Amount sum(StateReader state, StateMap<K, Sum> table, K key) {
+        return table.get(state, key).map(Sum::cents).orElse(Amount.ZERO);
     }
 
-    /** A shop in a scheme. One that never joined counts as having left, without earnings. */
-    Shop shop(StateReader state, Scheme scheme, AccountId account) {
-        return shops.get(state, new Member(scheme, account)).orElse(Shop.NEW);
+    /** Gives an account its usage; reverts if it has one, unless a shop is made a shop again. */
+    void register(CallContext context, AccountId account, Usage usage) throws ContractRevert {
+        Optional<Usage> earlier = accounts.get(context, account);
+        if (earlier.isEmpty()) {
+            accounts.put(context, account, usage);
+        } else {
+            require(usage == Usage.SHOP && earlier.get() == Usage.SHOP, new AccountInUse(account));
+        }
     }
 
-    /** What units of a scheme are worth in cents. */
-    Amount inCents(CallContext context, Scheme scheme, Amount units) throws ContractRevert {
-        return units.times(plan(context, scheme).terms().cents());
+    Plan plan(StateReader state, Scheme scheme) throws ContractRevert {
+        return plans.get(state, scheme).orElseThrow(() -> new ContractRevert(new NoScheme()));
     }
 
-    /** Changes the budget of a person and that of the scheme alike, so the scheme's stays the sum of all. */
-    void changeBudget(CallContext context, Owner owner, BudgetChange change) throws ContractRevert {
-        Right right = right(context, owner);
-        rights.put(context, owner, new Right(right.budget().plus(change), right.active(), right.lastPayment()));
-        Plan plan = plan(context, owner.scheme());
-        Budget total = plan.budget().plus(change);
-        plans.put(context, owner.scheme(), new Plan(plan.state(), plan.terms(), plan.end(), total));
+    Right right(StateReader state, AccountId id) throws ContractRevert {
+        return rights.get(state, id).orElseThrow(() -> new ContractRevert(new NoRight()));
+    }
+
+    Card card(StateReader state, AccountId account) throws ContractRevert {
+        return cards.get(state, account).orElseThrow(() -> new ContractRevert(new NoRight()));
+    }
+
+    Card activeCard(StateReader state, AccountId account) throws ContractRevert {
+        Card card = card(state, account);
+        require(card.isActive(), new CardUnusable(card.state()));
+        return card;
+    }
+
+    Payment payment(StateReader state, PaymentId id) throws ContractRevert {
+        return payments.get(state, id).orElseThrow(() -> new ContractRevert(new NoPayment()));
+    }
+
+    Shop shop(StateReader state, Town town, AccountId account) {
+        return shops.get(state, new ShopId(town, account)).orElse(Shop.NEW);
+    }
+
+    boolean isSuspended(StateReader state, Payee payee) {
+        return shop(state, payee.scheme().town(), payee.account()).suspended();
+    }
+
+    Admission admission(StateReader state, Payee shop) {
+        return admissions.get(state, shop).orElse(Admission.NONE);
+    }
+
+    Balance balance(StateReader state, Payee payee) {
+        return balances.get(state, payee).orElse(Balance.NONE);
+    }
+
+    /** Changes the budget of a right and the totals of its scheme alike, so that these stay the sum of all rights. */
+    void changeBudget(CallContext context, AccountId id, BudgetChange change) throws ContractRevert {
+        Right right = right(context, id);
+        rights.put(context, id, right.withBudget(change.applyTo(right.budget())));
+        Plan plan = plan(context, right.scheme());
+        Budget totals = change.applyTo(plan.totals());
+        plans.put(context, right.scheme(), new Plan(plan.state(), plan.terms(), plan.end(), totals, plan.writtenOff()));
+        if (change.paid() > 0 || change.refunded() > 0) {
+            SchemeDay today = new SchemeDay(right.scheme(), context.today());
+            days.update(context, today, Turnover.NONE, before -> new Turnover(
+                    before.payments() + (change.paid() > 0 ? 1 : 0),
+                    before.paid().plus(Amount.of(change.paid())),
+                    before.refunded().plus(Amount.of(change.refunded()))));
+        }
+    }
+
+    /** Writes a card, and keeps what its right has on paper equal to what all its cards hold. */
+    void putCard(CallContext context, AccountId account, Card card) throws ContractRevert {
+        Amount before = cards.get(context, account).map(Card::holds).orElse(Amount.ZERO);
+        cards.put(context, account, card);
+        if (!before.equals(card.holds())) {
+            Right right = right(context, card.right());
+            rights.put(context, card.right(), right.withOnPaper(right.onPaper().minus(before).plus(card.holds())));
+        }
+    }
+
+    /** Undoes part of a sale for its product's limits, and for a PIN card that still works. A coupon stays spent. */
+    void giveBack(CallContext context, PaymentId id, Sale sale, Amount cents) throws ContractRevert {
+        if (sale.basis() == Basis.CARD_AND_PIN) {
+            Card card = card(context, id.source());
+            if (card.isActive()) {
+                putCard(context, id.source(), card.with(CardState.ACTIVE, card.holds().plus(cents)));
+            }
+        }
+        if (sale.limited()) {
+            for (Optional<AccountId> buyer : List.of(Optional.<AccountId>empty(), Optional.of(sale.right()))) {
+                Sold key = new Sold(sale.scheme(), sale.product(), buyer);
+                sold.put(context, key, new Sum(sum(context, sold, key).minus(cents)));
+            }
+        }
     }
 }

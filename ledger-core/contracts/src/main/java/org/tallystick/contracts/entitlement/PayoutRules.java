@@ -1,83 +1,141 @@
 package org.tallystick.contracts.entitlement;
 
-import static org.tallystick.contracts.entitlement.EntitlementChecks.remaining;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.orderOf;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.requireAtMost;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.requirePartOf;
 
+import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contracts.entitlement.EntitlementRecords.ClosePeriod;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Member;
-import org.tallystick.contracts.entitlement.EntitlementRecords.NothingDue;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PaidOut;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PayOut;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Payout;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PayoutId;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PeriodClosed;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Settle;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Settlement;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Shop;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contracts.entitlement.PayoutRecords.AboveTotal;
+import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
+import org.tallystick.contracts.entitlement.PayoutRecords.ClosePeriod;
+import org.tallystick.contracts.entitlement.PayoutRecords.EntryId;
+import org.tallystick.contracts.entitlement.PayoutRecords.EntryUsed;
+import org.tallystick.contracts.entitlement.PayoutRecords.NoPayout;
+import org.tallystick.contracts.entitlement.PayoutRecords.NoteDebit;
+import org.tallystick.contracts.entitlement.PayoutRecords.PaidOut;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayOut;
+import org.tallystick.contracts.entitlement.PayoutRecords.Payout;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Period;
+import org.tallystick.contracts.entitlement.PayoutRecords.PeriodClosed;
+import org.tallystick.contracts.entitlement.PayoutRecords.PeriodId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Repaid;
+import org.tallystick.contracts.entitlement.PayoutRecords.Repay;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settle;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.contracts.entitlement.PayoutRecords.WrongPeriod;
+import org.tallystick.contracts.entitlement.PayoutRecords.WrongSettlement;
+import org.tallystick.contracts.entitlement.RightRecords.Blocked;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Suspended;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * The calls of {@link Entitlement} with which a payer transfers to shops what they have earned.
+ * The calls of {@link Entitlement} that follow money through the bank.
  *
- * <p>A payer collects payouts in its open period, closes the period, sends its payouts to the bank, and then records what the
- * bank has done with each.
+ * <p>A payer collects payouts in the town's open period, closes it, and sends them to the bank. Whatever makes an amount owed
+ * again needs a payer's order, and an entry of the bank that has settled nothing else.
  */
-final class PayoutRules {
-    private final EntitlementTables tables;
-
-    PayoutRules(EntitlementTables tables) {
-        this.tables = tables;
-    }
-
-    /** Returns the cents that were added to the shop's payout. */
-    Amount payOut(PayOut call, CallContext context) throws ContractRevert {
-        Shop shop = tables.shop(context, call.scheme(), call.shop());
-        Amount due = remaining(shop.earned(), shop.paidOut());
-        Amount cents = tables.inCents(context, call.scheme(), due);
-        context.requireRole(Entitlement.PAYER, call.scheme().name(), cents);
-        require(!due.isZero(), new NothingDue());
-
-        Member payee = new Member(call.scheme(), call.shop());
-        tables.shops().put(context, payee, shop.plusPaidOut(due.units()));
-        PayoutId id = new PayoutId(context.sender(), openPeriod(context), payee);
-        Amount before = tables.payouts().get(context, id).map(Payout::units).orElse(Amount.ZERO);
-        putPayout(context, id, new Payout(before.plus(due), Settlement.ORDERED, Hash.ZERO));
-        return cents;
-    }
-
-    void closePeriod(ClosePeriod call, CallContext context) throws ContractRevert {
-        context.requireRole(Entitlement.PAYER, call.scope(), Amount.ZERO);
-        if (call.period() == openPeriod(context)) {
-            tables.periods().put(context, context.sender(), call.period());
-            context.emit(new PeriodClosed(context.sender(), call.period()));
-        }
-    }
-
-    void settle(Settle call, CallContext context) throws ContractRevert {
+record PayoutRules(EntitlementTables tables, Authority authority, RefundRules refunds) {
+    void payOut(PayOut call, CallContext context) throws ContractRevert {
         PayoutId id = call.payout();
-        context.requireRole(Entitlement.PAYER, id.payee().scheme().name(), Amount.ZERO);
-        boolean isPeriodClosed = id.period() < openPeriod(context);
-        require(id.payer().equals(context.sender()) && isPeriodClosed, new NothingDue());
-        Payout payout = tables.payouts().get(context, id).orElseThrow(() -> new ContractRevert(new NothingDue()));
-        boolean movesForward = call.settlement().compareTo(payout.settlement()) > 0;
-        if (!movesForward) {
-            return;
+        Payee payee = id.payee();
+        Amount cents = call.amount();
+        authority.payer(context, payee.scheme().name(), cents);
+        PeriodId open = requireOpen(context, payee.scheme().town(), id.period());
+        Optional<Payout> earlier = tables.payouts().get(context, id);
+        if (earlier.isPresent()) {
+            throw new ContractRevert(new WrongSettlement(earlier.get().settlement()));
         }
-        long dueAgain =
-                call.settlement() == Settlement.RETURNED ? payout.units().units() : 0;
-        tables.shops().update(context, id.payee(), Shop.NEW, old -> old.plusPaidOut(-dueAgain));
-        putPayout(context, id, new Payout(payout.units(), call.settlement(), call.entry()));
+        require(!tables.isSuspended(context, payee), new Suspended());
+        require(tables.rights().get(context, payee.account()).filter(Right::blocked).isEmpty(), new Blocked());
+        Balance old = tables.balance(context, payee);
+        requirePartOf(cents, old.payable());
+
+        tables.periods().update(context, open, Period.NEW,
+                period -> new Period(period.payouts() + 1, period.total().plus(cents), Optional.empty()));
+        put(context, id, new Payout(cents, call.bankAccount(), orderOf(context), Settlement.ORDERED, Optional.empty()));
+        refunds.cover(context, payee, new Balance(old.owed().minus(cents), old.debt(), old.paidOut().plus(cents), old.repaid()));
     }
 
-    /** The period after the last one that the sender has closed; 1 at first. */
-    private long openPeriod(CallContext context) {
-        return tables.periods().get(context, context.sender()).orElse(0L) + 1;
+    /** The total is a ceiling, so that one payout that has reverted does not hold up all others. */
+    void closePeriod(ClosePeriod call, CallContext context) throws ContractRevert {
+        authority.payer(context, call.town().name(), Amount.ZERO);
+        PeriodId id = requireOpen(context, call.town(), call.period());
+        Period period = tables.periods().get(context, id).orElseThrow(() -> new ContractRevert(new NoPayout()));
+        requireAtMost(period.total(), call.total(), new AboveTotal(period.total()));
+        tables.periods().put(context, id, new Period(period.payouts(), period.total(), Optional.of(context.timestamp())));
+        context.emit(new PeriodClosed(call.town(), call.period(), period.payouts(), period.total()));
     }
 
-    private void putPayout(CallContext context, PayoutId id, Payout payout) {
+    void noteDebit(NoteDebit call, CallContext context) throws ContractRevert {
+        authority.clerk(context, call.payout().payee().scheme().name(), Amount.ZERO);
+        advance(context, call.payout(), Settlement.DEBITED, call.entry());
+    }
+
+    /** A return does not count towards the payer's amount, since paying it out again does. */
+    void settle(Settle call, CallContext context) throws ContractRevert {
+        authority.payer(context, call.payout().payee().scheme().name(), Amount.ZERO);
+        advance(context, call.payout(), call.settlement(), call.entry());
+    }
+
+    private void advance(CallContext context, PayoutId id, Settlement next, Hash entry) throws ContractRevert {
+        Payee payee = id.payee();
+        Payout payout = tables.payouts().get(context, id).orElseThrow(() -> new ContractRevert(new NoPayout()));
+        long open = openPeriod(context, payee.scheme().town());
+        require(id.period() < open, new WrongPeriod(open));
+        Settlement needed = next == Settlement.RETURNED ? Settlement.DEBITED : Settlement.ORDERED;
+        require(next != Settlement.ORDERED && payout.settlement() == needed, new WrongSettlement(payout.settlement()));
+        useEntry(context, payee, entry);
+        Amount cents = payout.amount();
+        put(context, id, new Payout(cents, payout.bankAccount(), payout.order(), next, Optional.of(entry)));
+        if (next != Settlement.DEBITED) {
+            Balance old = tables.balance(context, payee);
+            refunds.cover(context, payee, new Balance(old.owed().plus(cents), old.debt(), old.paidOut().minus(cents), old.repaid()));
+        }
+    }
+
+    void repay(Repay call, CallContext context) throws ContractRevert {
+        Payee payee = call.payee();
+        Amount cents = call.amount();
+        authority.payer(context, payee.scheme().name(), cents);
+        useEntry(context, payee, call.entry());
+        Balance old = tables.balance(context, payee);
+        requirePartOf(cents, old.repayable());
+        context.emit(new Repaid(payee, cents, call.entry()));
+        refunds.cover(context, payee, new Balance(old.owed().plus(cents), old.debt(), old.paidOut(), old.repaid().plus(cents)));
+    }
+
+    private void useEntry(CallContext context, Payee payee, Hash entry) throws ContractRevert {
+        EntryId id = new EntryId(payee.scheme().town(), entry);
+        require(tables.entries().get(context, id).isEmpty(), new EntryUsed());
+        tables.entries().put(context, id, payee);
+    }
+
+    /** The period after the last one that the town has closed; 1 at first. */
+    long openPeriod(StateReader state, Town town) {
+        return tables.periods()
+                .entries(state)
+                .under(town)
+                .last()
+                .map(last -> last.key().period() + (last.value().closed().isPresent() ? 1 : 0))
+                .orElse(1L);
+    }
+
+    private PeriodId requireOpen(CallContext context, Town town, long period) throws ContractRevert {
+        long open = openPeriod(context, town);
+        require(period == open, new WrongPeriod(open));
+        return new PeriodId(town, period);
+    }
+
+    private void put(CallContext context, PayoutId id, Payout payout) {
         tables.payouts().put(context, id, payout);
         context.emit(new PaidOut(id, payout));
     }

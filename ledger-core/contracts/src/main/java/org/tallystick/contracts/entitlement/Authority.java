@@ -1,0 +1,59 @@
+package org.tallystick.contracts.entitlement;
+
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.contracts.entitlement.SchemeRecords.Mandate;
+import org.tallystick.contracts.entitlement.SchemeRecords.Sum;
+import org.tallystick.model.Amount;
+
+/**
+ * Checks the role of a call's sender, and keeps the total of what it has done with that role. Each method takes the cents that
+ * the call puts within somebody's reach; they count for good, since giving room back would let one amount be used again.
+ */
+record Authority(StateMap<Mandate, Sum> mandates) {
+    /** Checks for an issuer's order. */
+    void issuer(CallContext context, String scope, Amount cents) throws ContractRevert {
+        use(context, Entitlement.ISSUER, scope, cents);
+        context.requireApproval();
+    }
+
+    /** Checks for a payer's order. */
+    void payer(CallContext context, String scope, Amount cents) throws ContractRevert {
+        use(context, Entitlement.PAYER, scope, cents);
+        context.requireApproval();
+    }
+
+    /** Checks for a clerk, who acts alone. */
+    void clerk(CallContext context, String scope, Amount cents) throws ContractRevert {
+        use(context, Entitlement.CLERK, scope, cents);
+    }
+
+    void clerkOrIssuer(CallContext context, String scope, Amount cents) throws ContractRevert {
+        if (isClerk(context, scope)) {
+            clerk(context, scope, cents);
+        } else {
+            issuer(context, scope, cents);
+        }
+    }
+
+    private static boolean isClerk(CallContext context, String scope) {
+        try {
+            context.requireRole(Entitlement.CLERK, scope, Amount.ZERO);
+            return true;
+        } catch (ContractRevert missing) {
+            return false;
+        }
+    }
+
+    /** What moves no value stays possible when the amount is used up or has been lowered. */
+    private void use(CallContext context, String role, String scope, Amount cents) throws ContractRevert {
+        context.requireRole(role, scope, Amount.ZERO);
+        if (!cents.isZero()) {
+            Mandate mandate = new Mandate(context.sender(), role);
+            Amount total = EntitlementTables.sum(context, mandates, mandate).plus(cents);
+            context.requireRole(role, scope, total);
+            mandates.put(context, mandate, new Sum(total));
+        }
+    }
+}

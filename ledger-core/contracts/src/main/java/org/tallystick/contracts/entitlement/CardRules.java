@@ -1,0 +1,151 @@
+package org.tallystick.contracts.entitlement;
+
+import static org.tallystick.contracts.entitlement.EntitlementChecks.orderOf;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.requireAtMost;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.requireIssuing;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.spendableCents;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contracts.entitlement.RightRecords.Activated;
+import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
+import org.tallystick.contracts.entitlement.RightRecords.Blocked;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardEnded;
+import org.tallystick.contracts.entitlement.RightRecords.CardState;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterId;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.NoRight;
+import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.Pin;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.RightRecords.PutOnPaper;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.TopUp;
+import org.tallystick.contracts.entitlement.RightRecords.WrongLetter;
+import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
+import org.tallystick.contracts.entitlement.SchemeRecords.AccountInUse;
+import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** How keys become cards in {@link Entitlement}, and how they end. Every new card proves that its key agrees. */
+record CardRules(EntitlementTables tables, Authority authority) {
+    void issueCoupon(IssueCoupon call, CallContext context) throws ContractRevert {
+        Amount cents = setAside(context, call.key().statement().right(), call.value());
+        add(context, call.key(), Medium.COUPON, orderOf(context), Optional.empty());
+        load(context, call.key().signer(), cents, call.value());
+    }
+
+    void issueCard(IssueCard call, CallContext context) throws ContractRevert {
+        AccountId right = call.key().statement().right();
+        Amount cents = setAside(context, right, call.value());
+        require(!call.pinKey().equals(call.key().signer()), new WrongMedium());
+        Amount daily = spendableCents(tables.plan(context, tables.right(context, right).scheme()), call.daily());
+        Pin pin = new Pin(call.pinKey(), daily, context.today(), Amount.ZERO);
+        add(context, call.key(), Medium.CARD, orderOf(context), Optional.of(pin));
+        load(context, call.key().signer(), cents, call.value());
+    }
+
+    void topUp(TopUp call, CallContext context) throws ContractRevert {
+        Card card = tables.activeCard(context, call.card());
+        Amount cents = setAside(context, card.right(), call.amount());
+        require(card.medium() == Medium.CARD, new WrongMedium());
+        load(context, call.card(), cents, call.amount());
+    }
+
+    /** Checks that the sender may put an amount of a right on paper, and returns it in cents. */
+    private Amount setAside(CallContext context, AccountId id, Quantity amount) throws ContractRevert {
+        Right right = tables.right(context, id);
+        Plan plan = tables.plan(context, right.scheme());
+        Amount cents = spendableCents(plan, amount);
+        authority.issuer(context, right.scheme().name(), cents);
+        requireIssuing(context, plan);
+        require(!right.blocked(), new Blocked());
+        requireAtMost(cents, right.free(), new NotEnoughLeft());
+        return cents;
+    }
+
+    private void load(CallContext context, AccountId account, Amount cents, Quantity amount) throws ContractRevert {
+        Card card = tables.card(context, account);
+        tables.putCard(context, account, card.with(CardState.ACTIVE, card.holds().plus(cents)));
+        context.emit(new PutOnPaper(card.right(), account, card.medium(), amount));
+    }
+
+    /** Makes the signer a card that holds nothing yet. */
+    private void add(CallContext context, Signed<Possession> key, Medium medium, Hash order, Optional<Pin> pin)
+            throws ContractRevert {
+        Possession possession = context.accept(key);
+        require(possession.medium() == medium, new WrongMedium());
+        tables.register(context, key.signer(), EntitlementTables.Usage.CARD);
+        Card card = new Card(possession.right(), medium, order, CardState.ACTIVE, Amount.ZERO, pin);
+        tables.putCard(context, key.signer(), card);
+    }
+
+    /** Hands an unused letter over to a phone. The caller has checked the signature of the letter's key. */
+    void activate(CallContext context, AccountId letterKey, Signed<Possession> phone) throws ContractRevert {
+        AccountId right = phone.statement().right();
+        Parent parent = parentWith(context, right, letter -> letter.key().equals(letterKey) && letter.phone().isEmpty())
+                .orElseThrow(() -> new ContractRevert(new WrongLetter()));
+        handOver(context, new LetterId(right, parent), phone);
+        context.emit(new Activated(tables.right(context, right).scheme(), right, parent, phone.signer()));
+    }
+
+    /** Replaces an active phone, whose signature the caller has checked. */
+    void move(CallContext context, AccountId old, Signed<Possession> phone) throws ContractRevert {
+        AccountId right = phone.statement().right();
+        Parent parent = parentWith(context, right, letter -> letter.phone().equals(Optional.of(old)))
+                .orElseThrow(() -> new ContractRevert(new NoRight()));
+        handOver(context, new LetterId(right, parent), phone);
+        end(context, old, CardState.MOVED);
+    }
+
+    /** The letter keeps track of its one phone, so that revoking it reaches a phone that has moved. */
+    private void handOver(CallContext context, LetterId id, Signed<Possession> phone) throws ContractRevert {
+        Letter letter = tables.letters().get(context, id).orElseThrow();
+        // Whoever has seen the letter knows its key, so that key must never pay.
+        require(!phone.signer().equals(letter.key()), new AccountInUse(phone.signer()));
+        add(context, phone, Medium.PHONE, letter.order(), Optional.empty());
+        Instant activated = letter.activated().orElse(context.timestamp());
+        Letter used = new Letter(letter.key(), letter.order(), Optional.of(phone.signer()), Optional.of(activated));
+        tables.letters().put(context, id, used);
+    }
+
+    /** The parent of a right whose letter fits. */
+    Optional<Parent> parentWith(StateReader state, AccountId right, Predicate<Letter> fits) {
+        for (Parent parent : List.of(Parent.FIRST, Parent.SECOND)) {
+            if (tables.letters().get(state, new LetterId(right, parent)).filter(fits).isPresent()) {
+                return Optional.of(parent);
+            }
+        }
+        return Optional.empty();
+    }
+
+    void block(BlockCard call, CallContext context) throws ContractRevert {
+        Right right = tables.right(context, tables.card(context, call.card()).right());
+        authority.clerkOrIssuer(context, right.scheme().name(), Amount.ZERO);
+        end(context, call.card(), CardState.BLOCKED);
+    }
+
+    /** Ends a card, unless it has ended already. */
+    void end(CallContext context, AccountId account, CardState state) throws ContractRevert {
+        Card card = tables.card(context, account);
+        if (card.isActive()) {
+            tables.putCard(context, account, card.with(state, Amount.ZERO));
+            context.emit(new CardEnded(card.right(), account, state));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package org.tallystick.contracts.entitlement;
+
+import static org.tallystick.contracts.entitlement.EntitlementChecks.inCents;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.requireSelling;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.spendableCents;
+
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.entitlement.HolderRecords.Claim;
+import org.tallystick.contracts.entitlement.PaymentRecords.AlreadyBooked;
+import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.EnterBill;
+import org.tallystick.contracts.entitlement.PaymentRecords.NoClaims;
+import org.tallystick.contracts.entitlement.PaymentRecords.NoPayment;
+import org.tallystick.contracts.entitlement.PaymentRecords.OtherAmount;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.Sale;
+import org.tallystick.contracts.entitlement.PaymentRecords.WrongBooking;
+import org.tallystick.contracts.entitlement.RightRecords.Blocked;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.model.AccountId;
+
+/** How {@link Entitlement} pays bills back. The right takes the place of the shop, and is paid out like one. */
+record ClaimRules(EntitlementTables tables, Authority authority, BookingRules bookings) {
+    /** A withdrawn claim costs its holder nothing, so their number has a bound. An issuer can still enter bills. */
+    private static final long MAX_CLAIMS = 100;
+
+    /** Books the claim of a phone whose signature the caller has checked. */
+    void claim(CallContext context, AccountId right, Claim claim) throws ContractRevert {
+        require(tables.right(context, right).claims() < MAX_CLAIMS, new NoClaims());
+        open(context, new Bill(right, claim.request()), claim.product(), claim.amount(), Basis.CLAIM);
+    }
+
+    void enter(EnterBill call, CallContext context) throws ContractRevert {
+        Scheme scheme = tables.right(context, call.bill().right()).scheme();
+        authority.issuer(context, scheme.name(), inCents(tables.plan(context, scheme), call.amount()));
+        open(context, call.bill(), call.product(), call.amount(), Basis.ORDER);
+    }
+
+    private void open(CallContext context, Bill bill, Product product, Quantity amount, Basis basis)
+            throws ContractRevert {
+        Optional<PaymentId> earlier = tables.bills().get(context, bill);
+        if (earlier.isPresent()) {
+            Payment payment = tables.payment(context, earlier.get());
+            throw new ContractRevert(new AlreadyBooked(payment.booking(), payment.sale().at()));
+        }
+        Right right = tables.right(context, bill.right()).withNextClaim();
+        Plan plan = tables.plan(context, right.scheme());
+        require(plan.terms().rules().claims(), new NoClaims());
+        requireSelling(context, plan, context.timestamp(), context.timestamp());
+        require(!right.blocked(), new Blocked());
+        Sale sale = new Sale(
+                right.scheme(),
+                bill.right(),
+                bill.right(),
+                right.claims(),
+                product,
+                spendableCents(plan, amount),
+                basis,
+                context.timestamp(),
+                context.today(),
+                Optional.empty(),
+                bookings.isLimited(context, right.scheme(), product));
+        PaymentId id = new PaymentId(bill.right(), right.claims());
+        tables.rights().put(context, bill.right(), right);
+        tables.bills().put(context, bill, id);
+        bookings.open(context, id, sale, basis == Basis.ORDER ? Booking.PAID : Booking.CLAIMED);
+    }
+
+    /** The contract cannot see into the request, so the approval names the amount as well. */
+    void approve(ApproveClaim call, CallContext context) throws ContractRevert {
+        PaymentId id = tables.bills().get(context, call.bill()).orElseThrow(() -> new ContractRevert(new NoPayment()));
+        Payment payment = tables.payment(context, id);
+        Sale sale = payment.sale();
+        require(payment.booking() == Booking.CLAIMED, new WrongBooking(payment.booking()));
+        authority.clerkOrIssuer(context, sale.scheme().name(), sale.amount());
+        Quantity claimed = tables.plan(context, sale.scheme()).terms().rules().quantity(sale.amount());
+        require(claimed.equals(call.amount()), new OtherAmount(claimed));
+        require(!tables.right(context, sale.right()).blocked(), new Blocked());
+        bookings.move(context, id, sale, Booking.PAID);
+    }
+}

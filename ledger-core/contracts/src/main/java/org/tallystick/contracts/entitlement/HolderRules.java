@@ -1,0 +1,60 @@
+package org.tallystick.contracts.entitlement;
+
+import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
+
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
+import org.tallystick.contracts.entitlement.HolderRecords.Claim;
+import org.tallystick.contracts.entitlement.HolderRecords.Collect;
+import org.tallystick.contracts.entitlement.HolderRecords.Declined;
+import org.tallystick.contracts.entitlement.HolderRecords.Deed;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
+import org.tallystick.contracts.entitlement.PaymentRecords.NoPayment;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardState;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.NoRight;
+import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
+import org.tallystick.model.AccountId;
+
+/** Carries out what holders have signed in {@link Entitlement}. The sender of the call has no say in it. */
+record HolderRules(EntitlementTables tables, CardRules cards, BookingRules bookings, ClaimRules claims) {
+    void relay(Relay call, CallContext context) throws ContractRevert {
+        Instruction instruction = context.accept(call.instruction());
+        AccountId signer = call.instruction().signer();
+        Deed deed = instruction.deed();
+        if (deed instanceof Activate activate) {
+            cards.activate(context, signer, activate.phone());
+            return;
+        }
+        Card phone = tables.activeCard(context, signer);
+        require(phone.medium() == Medium.PHONE, new WrongMedium()); // every shop sees the keys on paper
+        if (deed instanceof Move move) {
+            cards.move(context, signer, move.phone());
+        } else if (deed instanceof ReportLost lost) {
+            require(tables.card(context, lost.card()).right().equals(phone.right()), new NoRight());
+            cards.end(context, lost.card(), CardState.BLOCKED);
+        } else if (deed instanceof Collect collect) {
+            bookings.collect(context, collect.payment(), paymentOf(context, phone, collect.payment()));
+        } else if (deed instanceof Withdraw withdraw) {
+            bookings.withdraw(context, withdraw.payment(), paymentOf(context, phone, withdraw.payment()));
+        } else if (deed instanceof Claim claim) {
+            claims.claim(context, phone.right(), claim);
+        } else { // a Decline has done its work by using up the number of the pass
+            context.emit(new Declined(new PaymentId(signer, instruction.number())));
+        }
+    }
+
+    private Payment paymentOf(CallContext context, Card phone, PaymentId id) throws ContractRevert {
+        Payment payment = tables.payment(context, id);
+        require(payment.sale().right().equals(phone.right()), new NoPayment());
+        return payment;
+    }
+}

@@ -1,0 +1,329 @@
+package org.tallystick.contracts.entitlement;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contract.AlwaysPossible;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.Reason;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.Unit;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/** The records of {@link Entitlement} for schemes and shops. */
+public abstract class SchemeRecords extends RecordContract {
+    /** The unit of every amount that is no {@link Quantity}, also in a scheme of uses. */
+    static final String CENTS = "EUR/100";
+
+    SchemeRecords(String id, int version, Record settings) {
+        super(id, version, settings);
+    }
+
+    /** What the holders of a scheme count in. */
+    public enum Measure {
+        /** Cents. */
+        MONEY,
+        /** Uses, each of which has the same price. */
+        USES
+    }
+
+    /** An amount as a holder sees it. The state keeps what it is worth in cents. */
+    public record Quantity(Measure measure, @Unit("measure: MONEY=EUR/100, USES=uses") Amount units) {
+        /** An amount of money, at least 0. */
+        public static Quantity cents(long cents) {
+            return new Quantity(Measure.MONEY, Amount.of(cents));
+        }
+
+        /** A number of uses, at least 0. */
+        public static Quantity uses(long uses) {
+            return new Quantity(Measure.USES, Amount.of(uses));
+        }
+    }
+
+    /** The first name of a scheme, such as {@code delft}. Suspensions, periods and bank entries hold for all its schemes. */
+    public record Town(@MaxBytes(64) String name) {
+        /** Rejects all but ASCII letters, digits, '-' and '_'. */
+        public Town {
+            Identifiers.requireName(name);
+        }
+    }
+
+    /** The name of a scheme for one period, such as {@code delft/kindpakket/2026}, and the scope of its roles. */
+    public record Scheme(@MaxBytes(64) String name) {
+        /** Rejects all but names as those of a {@link Town}, with one '/' between them. */
+        public Scheme {
+            Identifiers.requirePath(name);
+        }
+
+        /** The town that runs it. */
+        public Town town() {
+            int slash = name.indexOf('/');
+            return new Town(slash < 0 ? name : name.substring(0, slash));
+        }
+    }
+
+    /** A kind of goods, as a code. */
+    public record Product(@MaxBytes(32) String name) {
+        /** No kind in particular. */
+        public static final Product ANY = new Product("");
+
+        /** Rejects all but the empty name and names as those of a {@link Town}. */
+        public Product {
+            if (!name.isEmpty()) {
+                Identifiers.requireName(name);
+            }
+        }
+    }
+
+    /**
+     * How people pay in a scheme. It is fixed once something is granted.
+     *
+     * @param measure what holders count in
+     * @param price what a shop gets for one use; 1 where the measure is money
+     * @param smallest the smallest payment, at least 1
+     * @param claims whether bills are paid back to holders
+     * @param pause an exact payment that follows the last one of its right sooner than this reverts; at most an hour
+     * @param review one that follows sooner than this is held for review; at most an hour
+     */
+    public record Rules(
+            Measure measure,
+            @Unit(CENTS) Amount price,
+            @Unit(CENTS) Amount smallest,
+            boolean claims,
+            Duration pause,
+            Duration review) {
+        private static final Duration USUAL_PAUSE = Duration.ofSeconds(5);
+        private static final Duration USUAL_REVIEW = Duration.ofSeconds(15);
+
+        /** Money, from 2 cents, without claims. A second payment reverts within 5 s, and is held within 15 s. */
+        public static Rules money() {
+            return new Rules(Measure.MONEY, Amount.of(1), Amount.of(2), false, USUAL_PAUSE, USUAL_REVIEW);
+        }
+
+        /** The same for uses at a price in cents. */
+        public static Rules uses(long price) {
+            return new Rules(Measure.USES, Amount.of(price), Amount.of(price), false, USUAL_PAUSE, USUAL_REVIEW);
+        }
+
+        /** These rules, and bills are paid back. */
+        public Rules withClaims() {
+            return new Rules(measure, price, smallest, true, pause, review);
+        }
+
+        /** These rules with other times between payments; zero switches one off. */
+        public Rules withPauses(Duration pause, Duration review) {
+            return new Rules(measure, price, smallest, claims, pause, review);
+        }
+
+        /** What cents are to a holder; a part of a use counts as none. */
+        public Quantity quantity(Amount cents) {
+            return new Quantity(measure, Amount.of(cents.units() / price.units()));
+        }
+    }
+
+    /**
+     * The terms of a scheme.
+     *
+     * @param from the first moment at which people can pay, in 1970 or later
+     * @param until from when on they no longer can, and what is left lapses; before 2200
+     * @param budget what can be granted and written off in all; at most ten thousand million euros
+     * @param each what one right can be worth
+     */
+    public record Terms(
+            Instant from, Instant until, @Unit(CENTS) Amount budget, @Unit(CENTS) Amount each, Rules rules) {}
+
+    /** The states of a scheme. */
+    public enum State {
+        /** Rights are issued; payments are not possible yet. */
+        WAITING,
+        /** People pay. */
+        ACTIVE,
+        /** Payments are suspended. */
+        PAUSED,
+        /** Nothing is issued or paid any more; refunds and payouts go on. */
+        CLOSED
+    }
+
+    /**
+     * The cents of one right, or of a whole scheme. Always granted = left + reserved + paid − refunded.
+     *
+     * @param refunded what holders have got back, without open counter-claims
+     */
+    public record Budget(
+            @Unit(CENTS) Amount granted,
+            @Unit(CENTS) Amount reserved,
+            @Unit(CENTS) Amount paid,
+            @Unit(CENTS) Amount refunded) {
+        static final Budget NONE = new Budget(Amount.ZERO, Amount.ZERO, Amount.ZERO, Amount.ZERO);
+
+        /** What can still be spent. */
+        public Amount left() {
+            return granted.plus(refunded).minus(paid).minus(reserved);
+        }
+    }
+
+    /**
+     * What the state holds of a scheme.
+     *
+     * @param end that of its terms, on a clock that stops with the contract
+     * @param totals the sums over its rights
+     * @param writtenOff the counter-claims that its budget has borne
+     */
+    public record Plan(State state, Terms terms, Instant end, Budget totals, @Unit(CENTS) Amount writtenOff) {
+        /** What the budget still allows. */
+        public Amount room() {
+            return terms.budget().minus(totals.granted()).minus(writtenOff);
+        }
+    }
+
+    /** The key of a scheme's day, in the ledger's time zone. */
+    public record SchemeDay(Scheme scheme, LocalDate day) {}
+
+    /** The payments that became final on a day, and what holders got back on it. */
+    public record Turnover(long payments, @Unit(CENTS) Amount paid, @Unit(CENTS) Amount refunded) {
+        static final Turnover NONE = new Turnover(0, Amount.ZERO, Amount.ZERO);
+    }
+
+    /** For how much people can buy a product, together and each. */
+    public record Limits(@Unit(CENTS) Amount all, @Unit(CENTS) Amount each) {}
+
+    /** The key of a product's sales: to one right, or without a right to all. */
+    public record Sold(Scheme scheme, Product product, Optional<AccountId> right) {}
+
+    /** A sum in cents. */
+    public record Sum(@Unit(CENTS) Amount cents) {}
+
+    /** The key of a shop in all schemes of a town. */
+    public record ShopId(Town town, AccountId shop) {}
+
+    /** A shop in a town: the town's sanction, and the number of its last sale. */
+    public record Shop(boolean suspended, long sales) {
+        static final Shop NEW = new Shop(false, 0);
+    }
+
+    /** Who earns in a scheme: a shop's account, or for bills the id of a right. */
+    public record Payee(Scheme scheme, AccountId account) {}
+
+    /** What a shop has last said about a scheme. */
+    public enum Wish {
+        /** Nothing. */
+        NONE,
+        /** It wants to take part. */
+        JOIN,
+        /** It does not. */
+        LEAVE
+    }
+
+    /**
+     * A shop in a scheme. Only the shop writes the wish, and only the town the rest.
+     *
+     * @param products those that it may sell; empty for all
+     */
+    public record Admission(Wish wish, boolean admitted, @MaxItems(16) List<Product> products) {
+        static final Admission NONE = new Admission(Wish.NONE, false, List.of());
+
+        /** Whether town and shop both want it. A suspension stands in {@link Shop}. */
+        public boolean takesPart() {
+            return admitted && wish != Wish.LEAVE;
+        }
+    }
+
+    /** The key of what an account has used of a role's amount. */
+    public record Mandate(AccountId account, @MaxBytes(32) String role) {}
+
+    /**
+     * An issuer begins a scheme, which then waits, or changes its terms. Once something is granted, the end and the most for
+     * one right can only grow, the budget cannot fall below what is used, and all else stays.
+     */
+    public record SetScheme(Scheme scheme, Terms terms) implements Call<Void> {}
+
+    /** An issuer starts, pauses, resumes or closes a scheme. None waits again, and a closed one stays closed. */
+    public record SetState(Scheme scheme, State state) implements Call<Void> {}
+
+    /** A clerk or issuer pauses an active scheme. */
+    @AlwaysPossible
+    public record Pause(Scheme scheme) implements Call<Void> {}
+
+    /** An issuer limits the sales of a product. They are counted from its first limit on. */
+    public record SetLimits(Scheme scheme, Product product, Limits limits) implements Call<Void> {}
+
+    /** The sender asks to take part as a shop, or takes back its {@link Leave}. */
+    public record Join(Scheme scheme) implements Call<Void> {}
+
+    /** The sender's shop stops taking part. It is still paid what it has earned. */
+    public record Leave(Scheme scheme) implements Call<Void> {}
+
+    /** An issuer admits a shop for some products, or with none for all. */
+    public record Admit(Scheme scheme, AccountId shop, @MaxItems(16) List<Product> products) implements Call<Void> {}
+
+    /** An issuer ends a shop's admission to one scheme. It is still paid what it has earned. */
+    public record Dismiss(Scheme scheme, AccountId shop) implements Call<Void> {}
+
+    /** A clerk or issuer of the whole town stops a shop's sales, refunds and payouts in all schemes. */
+    @AlwaysPossible
+    public record Suspend(Town town, AccountId shop) implements Call<Void> {}
+
+    /** An issuer of the whole town ends a suspension. */
+    public record Reinstate(Town town, AccountId shop) implements Call<Void> {}
+
+    /** State, terms and totals of a scheme. */
+    public record PlanOf(Scheme scheme) implements Query<Optional<Plan>> {}
+
+    /** What the holders of a scheme can still spend together; what has lapsed does not count. */
+    public record Spendable(Scheme scheme, Instant now) implements Query<Sum> {}
+
+    /** A shop in a town. */
+    public record ShopOf(Town town, AccountId shop) implements Query<Shop> {}
+
+    /** A shop in a scheme. */
+    public record AdmissionOf(Scheme scheme, AccountId shop) implements Query<Admission> {}
+
+    /** What an account has used of a role's amount, in all scopes and years. */
+    public record UsedOf(Mandate mandate) implements Query<Sum> {}
+
+    /** A scheme has begun, or has other terms or another state. */
+    public record SchemeSet(Scheme scheme, State state, Terms terms) implements Event {}
+
+    /** A shop's wish or admission has changed. */
+    public record AdmissionSet(Scheme scheme, AccountId shop, Admission admission) implements Event {}
+
+    /** A shop was suspended or reinstated. */
+    public record SuspensionSet(Town town, AccountId shop, boolean suspended) implements Event {}
+
+    /** There is no such scheme. */
+    public record NoScheme() implements Reason {}
+
+    /** The scheme is not in a state for this. */
+    public record WrongState(State state) implements Reason {}
+
+    /** The terms are outside the bounds that {@link Terms} and {@link Rules} state. */
+    public record ImpossibleTerms() implements Reason {}
+
+    /** The terms would take something from the rights that are granted. */
+    public record TermsFixed() implements Reason {}
+
+    /** It is too early or too late. */
+    public record OutsideTerm(Instant from, Instant until) implements Reason {}
+
+    /** The scheme counts in something else. */
+    public record WrongMeasure(Measure measure) implements Reason {}
+
+    /** The budget of the scheme would be exceeded. */
+    public record OverBudget(@Unit(CENTS) Amount room) implements Reason {}
+
+    /** The shop does not take part, or not with this product. */
+    public record NotAdmitted() implements Reason {}
+
+    /** The shop is suspended. */
+    public record Suspended() implements Reason {}
+
+    /** The account is a shop, a right or a card already, and never becomes another. */
+    public record AccountInUse(AccountId account) implements Reason {}
+}
