@@ -1,0 +1,9 @@
+package org.tallystick.examples.municipality;
+
+/**
+ * Where somebody lives or trades.
+ *
+ * @param number the house number with its addition, such as {@code 12-A}
+ * @param postcode such as {@code 1234 AB}
+ */
+public record Address(String street, String number, String postcode, String place) {}

@@ -1,0 +1,142 @@
+package org.tallystick.examples.municipality;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Secrets;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.Hash;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.value.AccountId;
+import org.tallystick.value.Bytes;
+
+/**
+ * The dossier of a household. Its id is random. The auditor cannot read it, and a version counts only once an order has adopted it.
+ *
+ * @param clientNumber the office's own
+ * @param account where bills are paid back
+ * @param income in percent of the social assistance norm
+ * @param parents the one or two people who get a letter, in the order of {@link Parent}
+ * @param members the children and adults who have or had rights
+ */
+public record Household(
+        String clientNumber,
+        Address address,
+        Optional<BankAccount> account,
+        int income,
+        List<Guardian> parents,
+        List<Member> members) {
+    /** Finds a household by the office's number. */
+    public static final Index<Household> BY_CLIENT_NUMBER =
+            Index.unique(Household.class, "client-number", household -> List.of(household.clientNumber()));
+
+    /** Finds the household of a member. */
+    public static final Index<Household> BY_BSN = Index.unique(
+            Household.class, "bsn", household -> household.members().stream().map(Member::bsn).toList());
+
+    /** Finds households by their IBAN. */
+    public static final Index<Household> BY_IBAN = Index.of(
+            Household.class, "iban", household -> household.account().map(BankAccount::iban).stream().toList());
+
+    static final Index<Household> BY_RIGHT = Index.of(Household.class, "right", Household::rights);
+
+    static final Index<Household> BY_LETTER = Index.of(
+            Household.class, "letter", household -> household.parents().stream().map(Guardian::letter).toList());
+
+    static final Kind<Household> KIND = Kind.of(Household.class)
+            .guarded()
+            .with(BY_CLIENT_NUMBER)
+            .with(BY_BSN)
+            .with(BY_IBAN)
+            .with(BY_RIGHT)
+            .with(BY_LETTER)
+            .searchedBy(Household::searchTerms);
+
+    /**
+     * A person who gets a letter: a parent, or an adult holder. {@link LetterKeys#guardian} makes one.
+     *
+     * @param address where the letter goes, if not to that of the household
+     * @param salt gives the code of the letter, together with the service's key; a new letter has a new one
+     * @param letter the account with which the letter's reader signs in
+     */
+    public record Guardian(String name, Optional<Address> address, Hash salt, AccountId letter) {}
+
+    /**
+     * A child or an adult. A member that moves takes this record along, and so its rights.
+     *
+     * @param self which of the household's parents this member is; that letter alone then opens the member's rights
+     * @param salt alone links the member's rights to the member and to one another, so erasing the dossier unlinks them
+     * @param schemes those in which the member has a right. The order that adopts a new entry also issues the right; where that
+     *     step has failed, the ledger has no such right.
+     */
+    public record Member(
+            String bsn, String name, LocalDate born, Optional<Parent> self, Hash salt, List<Scheme> schemes) {
+        /** A new member without rights. */
+        public static Member of(String bsn, String name, LocalDate born, Optional<Parent> self) {
+            return new Member(bsn, name, born, self, Secrets.random(), List.of());
+        }
+
+        /** The id of the member's right in a scheme, whether or not that has been issued. */
+        public AccountId rightIn(Scheme scheme) {
+            return new AccountId(Sha256.hash(Bytes.utf8("right " + salt.toHex() + " " + scheme.name())));
+        }
+
+        /** The ids of the rights in {@link #schemes}. */
+        public List<AccountId> rights() {
+            return schemes.stream().map(this::rightIn).toList();
+        }
+
+        /** The same member with a right in a scheme. */
+        public Member in(Scheme scheme) {
+            List<Scheme> all = Stream.concat(schemes.stream(), Stream.of(scheme)).distinct().toList();
+            return new Member(bsn, name, born, self, salt, all);
+        }
+    }
+
+    /** The name under which the office knows the household: that of its first parent. */
+    public String name() {
+        return parents.get(0).name();
+    }
+
+    /** One of the two parents, if there is such a person. */
+    public Optional<Guardian> guardian(Parent parent) {
+        return parents.stream().skip(parent.ordinal()).findFirst();
+    }
+
+    /** The parents whose letters open a member's rights. */
+    public List<Parent> parentsOf(Member member) {
+        return member.self().map(List::of).orElse(List.of(Parent.values()).subList(0, parents.size()));
+    }
+
+    /** The members whose rights a parent's letter opens. */
+    public List<Member> membersOf(Parent parent) {
+        return members.stream().filter(member -> parentsOf(member).contains(parent)).toList();
+    }
+
+    /** The rights of all members. */
+    public List<AccountId> rights() {
+        return members.stream().flatMap(member -> member.rights().stream()).toList();
+    }
+
+    /** The same household with other parents. */
+    public Household withParents(List<Guardian> next) {
+        return new Household(clientNumber, address, account, income, next, members);
+    }
+
+    /** The same household with other members. */
+    public Household withMembers(List<Member> next) {
+        return new Household(clientNumber, address, account, income, parents, next);
+    }
+
+    private List<String> searchTerms() {
+        List<String> terms = new ArrayList<>(List.of(clientNumber, address.street(), address.postcode()));
+        parents.forEach(parent -> terms.add(parent.name()));
+        members.forEach(member -> terms.add(member.name()));
+        return terms;
+    }
+}

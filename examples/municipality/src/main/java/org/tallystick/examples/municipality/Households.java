@@ -1,0 +1,100 @@
+package org.tallystick.examples.municipality;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.value.AccountId;
+
+/** Finds the current versions of households. Safe for use by several threads; methods block. */
+public final class Households {
+    /** Whose a right is. */
+    public record Beneficiary(Version<Household> household, Member member, Scheme scheme) {}
+
+    /** One of the parents of a household. */
+    public record Addressee(Version<Household> household, Parent parent) {
+        /** The parent's name and letter. */
+        public Guardian guardian() {
+            return household.value().guardian(parent).orElseThrow();
+        }
+
+        /** The members for whom the parent acts. */
+        public List<Member> members() {
+            return household.value().membersOf(parent);
+        }
+
+        /** The rights of those members. */
+        public List<AccountId> rights() {
+            return members().stream().flatMap(member -> member.rights().stream()).toList();
+        }
+    }
+
+    private final Kit kit;
+
+    Households(Kit kit) {
+        this.kit = kit;
+    }
+
+    /** The household with the office's number. */
+    public Optional<Version<Household>> byClientNumber(String number) {
+        return first(Household.BY_CLIENT_NUMBER, number);
+    }
+
+    /** The household of a member. */
+    public Optional<Version<Household>> byBsn(String bsn) {
+        return first(Household.BY_BSN, bsn);
+    }
+
+    /** Whose a right is; empty once the household is erased. */
+    public Optional<Beneficiary> byRight(AccountId right) {
+        return first(Household.BY_RIGHT, right).flatMap(household -> household.value().members().stream()
+                .flatMap(member -> member.schemes().stream().map(scheme -> new Beneficiary(household, member, scheme)))
+                .filter(found -> found.member().rightIn(found.scheme()).equals(right))
+                .findFirst());
+    }
+
+    /** Whose present letter has this {@linkplain LetterKeys#signInKey key to sign in}, whether or not it has been used. */
+    public Optional<Addressee> byLetter(AccountId key) {
+        return first(Household.BY_LETTER, key).flatMap(household -> addressees(household)
+                .filter(addressee -> addressee.guardian().letter().equals(key))
+                .findFirst());
+    }
+
+    /** Whose phone has this key. A phone has a key for each right, and any that is active identifies the parent. */
+    public Optional<Addressee> byPhone(AccountId key) {
+        return phoneCard(key).map(Card::right).flatMap(right -> first(Household.BY_RIGHT, right)
+                .flatMap(household -> addressees(household)
+                        .filter(addressee -> phoneOf(right, addressee.parent()).equals(Optional.of(key)))
+                        .findFirst()));
+    }
+
+    /** The active card that a key of a phone is. Reads no dossier. */
+    public Optional<Card> phoneCard(AccountId key) {
+        return kit.query(new CardOf(key)).filter(card -> card.isActive() && card.medium() == Medium.PHONE);
+    }
+
+    private Optional<AccountId> phoneOf(AccountId right, Parent parent) {
+        return kit.query(new LetterOf(right, parent)).flatMap(Letter::phone);
+    }
+
+    private static Stream<Addressee> addressees(Version<Household> household) {
+        return Stream.of(Parent.values())
+                .limit(household.value().parents().size())
+                .map(parent -> new Addressee(household, parent));
+    }
+
+    private Optional<Version<Household>> first(Index<Household> index, Object value) {
+        return kit.dossiers().lookup(index, value).stream().findFirst();
+    }
+}

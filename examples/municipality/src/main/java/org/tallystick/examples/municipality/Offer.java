@@ -1,0 +1,63 @@
+package org.tallystick.examples.municipality;
+
+import java.time.LocalDate;
+import java.time.Period;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.value.Amount;
+
+/**
+ * Who gets what for which purpose. It never changes, so each grant keeps its rules.
+ *
+ * @param amount for a person under 12
+ * @param olderAmount from 12
+ * @param fullIncome income in percent of the social assistance norm up to which the amount is whole
+ * @param maxIncome income up to which it falls evenly to half; above it there is nothing
+ * @param trades those that can take part; empty unless the form is used at a till
+ */
+public record Offer(
+        @Published @MaxBytes(160) String title,
+        Form form,
+        Quantity amount,
+        Quantity olderAmount,
+        int minAge,
+        int maxAge,
+        int fullIncome,
+        int maxIncome,
+        @MaxItems(16) List<Trade> trades) {
+    private static final int OLDER_FROM = 12;
+
+    /** How a right is used. */
+    public enum Form {
+        /** Cents, spent at a till. */
+        BUDGET,
+        /** Visits, written off at a till. */
+        USES,
+        /** Cents, paid back against a bill. */
+        BILLS,
+        /** Cents, paid back on request, with spot checks. */
+        ON_REQUEST;
+
+        /** Whether shops take part. */
+        public boolean atTill() {
+            return this == BUDGET || this == USES;
+        }
+    }
+
+    /**
+     * What a person gets; empty if nothing.
+     *
+     * @param day on which the age counts
+     */
+    public Optional<Quantity> grantFor(LocalDate born, int income, LocalDate day) {
+        int age = Period.between(born, day).getYears();
+        if (born.isAfter(day) || age < minAge || age > maxAge || income > maxIncome) {
+            return Optional.empty();
+        }
+        long whole = (age >= OLDER_FROM ? olderAmount : amount).units().units();
+        long excess = (long) income - fullIncome;
+        long units = excess <= 0 ? whole : whole - whole * excess / (2L * (maxIncome - fullIncome));
+        return units == 0 ? Optional.empty() : Optional.of(new Quantity(amount.measure(), Amount.of(units)));
+    }
+}

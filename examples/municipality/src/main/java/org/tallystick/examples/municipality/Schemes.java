@@ -1,0 +1,65 @@
+package org.tallystick.examples.municipality;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.PlanOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+
+/** Finds the town's schemes. Safe for use by several threads; methods block. */
+public final class Schemes {
+    /**
+     * A scheme as it is now.
+     *
+     * @param first the first day on which people can pay
+     * @param last the last such day
+     * @param hasEnded whether it is closed or past its last day
+     */
+    public record SchemeView(Scheme scheme, Offer offer, Plan plan, LocalDate first, LocalDate last, boolean hasEnded) {}
+
+    private final Kit kit;
+
+    Schemes(Kit kit) {
+        this.kit = kit;
+    }
+
+    /** One scheme of this town. Needs no database. */
+    public Optional<SchemeView> find(Scheme scheme) {
+        return kit.query(new Offers.OfferOf(scheme))
+                .filter(offer -> scheme.town().name().equals(kit.responsible()))
+                .flatMap(offer -> kit.query(new PlanOf(scheme)).map(plan -> view(scheme, offer, plan)));
+    }
+
+    /** As {@link #find}, but refuses the operation with {@code NotFound}. */
+    public SchemeView get(Scheme scheme) {
+        return find(scheme).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    /** The schemes of all years, the latest first. */
+    public List<SchemeView> all() {
+        return endingAfter(Instant.EPOCH);
+    }
+
+    /** The schemes that have not ended, the latest first. */
+    public List<SchemeView> running() {
+        return endingAfter(kit.now()).stream().filter(view -> !view.hasEnded()).toList();
+    }
+
+    private List<SchemeView> endingAfter(Instant time) {
+        String sql = "select name from ledger_entitlement_plans where terms_until_ms > ? order by terms_from_ms desc, name";
+        return kit.lists().select(sql, row -> new Scheme(row.getString(1)), time.toEpochMilli()).stream()
+                .flatMap(scheme -> find(scheme).stream())
+                .toList();
+    }
+
+    private SchemeView view(Scheme scheme, Offer offer, Plan plan) {
+        Instant until = plan.terms().until();
+        boolean hasEnded = plan.state() == State.CLOSED || !kit.now().isBefore(until);
+        return new SchemeView(scheme, offer, plan, Town.day(plan.terms().from()), Town.day(until.minusMillis(1)), hasEnded);
+    }
+}

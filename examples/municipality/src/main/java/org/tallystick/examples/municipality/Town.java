@@ -1,0 +1,144 @@
+package org.tallystick.examples.municipality;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Optional;
+import org.tallystick.application.Access;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Request;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.value.AccountId;
+
+/** What all parts of the application share. It holds no state. Safe for use by several threads; methods may block. */
+public final class Town {
+    /** The zone of the town's days. */
+    public static final ZoneId ZONE = ZoneId.of("Europe/Amsterdam");
+
+    /** The role of the town's staff. Their office is issuer, payer, controller and gatekeeper. */
+    public static final String OFFICER = "officer";
+
+    /** The role of the auditor's staff, at the auditor's own node. */
+    public static final String AUDITOR = "auditor";
+
+    /** Officers. */
+    public static final Access OFFICERS = Access.staff(OFFICER);
+
+    /** Auditors. */
+    public static final Access AUDITORS = Access.staff(AUDITOR);
+
+    /** Officers at the town's node, and auditors at theirs. */
+    public static final Access STAFF = Access.staff(OFFICER, AUDITOR);
+
+    private final Kit kit;
+    private final TownSettings settings;
+    private final Optional<Signer> pinKey;
+
+    Town(Kit kit, TownSettings settings, Optional<Signer> pinKey) {
+        this.kit = kit;
+        this.settings = settings;
+        this.pinKey = pinKey;
+    }
+
+    /** A kind of order that one officer prepares and another approves. */
+    public static OrderKind orderKind(String name) {
+        return OrderKind.of(name, OFFICER);
+    }
+
+    /** The town's day at a moment. */
+    public static LocalDate day(Instant time) {
+        return LocalDate.ofInstant(time, ZONE);
+    }
+
+    /** When a day of the town begins. */
+    public static Instant startOf(LocalDate day) {
+        return day.atStartOfDay(ZONE).toInstant();
+    }
+
+    /** The ledger, its lists, orders and time. */
+    public Kit kit() {
+        return kit;
+    }
+
+    /** The town's dossiers; at the auditor's node only the listed ones. */
+    public Dossiers dossiers() {
+        return kit.dossiers();
+    }
+
+    /** What the town calls itself, its address and its bank account. */
+    public TownSettings settings() {
+        return settings;
+    }
+
+    /** The town as the contract names it, also at the auditor's node. */
+    public SchemeRecords.Town id() {
+        return new SchemeRecords.Town(kit.responsible());
+    }
+
+    /** Whether this node is the town's own, and not the auditor's. */
+    public boolean isOperator() {
+        return kit.organisation().equals(kit.responsible());
+    }
+
+    /**
+     * The key that co-signs the payments of PIN cards, and from which PINs follow. It has no role.
+     *
+     * @throws IllegalStateException at the auditor's node
+     */
+    public Signer pinKey() {
+        return pinKey.orElseThrow(() -> new IllegalStateException("only the town's own node has the PIN key"));
+    }
+
+    /** The node's day. */
+    public LocalDate today() {
+        return day(kit.now());
+    }
+
+    /** The schemes. */
+    public Schemes schemes() {
+        return new Schemes(kit);
+    }
+
+    /** The households. */
+    public Households households() {
+        return new Households(kit);
+    }
+
+    /** The codes and keys of letters. */
+    public LetterKeys letters() {
+        return new LetterKeys(kit::secret);
+    }
+
+    /** A right; refuses the operation with {@code NoRight} if there is none. */
+    public Right right(AccountId id) {
+        return kit.query(new RightOf(id)).orElseThrow(() -> Operation.refusal("NoRight"));
+    }
+
+    /** The shop with an account, once an order has adopted its dossier. It may be suspended, or in no scheme. */
+    public Optional<Version<Business>> shop(AccountId account) {
+        return dossiers().find(account.hash(), Business.class);
+    }
+
+    /** Callers that are a {@link #shop}. */
+    public Access shops() {
+        return Access.of(caller -> shop(caller).isPresent());
+    }
+
+    /** Callers that are an active key of a phone. */
+    public Access holders() {
+        return Access.of(caller -> households().phoneCard(caller).isPresent());
+    }
+
+    /** The parent whose phone asks; refuses the operation with {@code NotAllowed} for other callers. */
+    public Addressee holder(Request request) {
+        return households().byPhone(request.caller()).orElseThrow(() -> Operation.refusal("NotAllowed"));
+    }
+}

@@ -1,0 +1,18 @@
+package org.tallystick.examples.municipality;
+
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+
+/** What a shop sells. */
+public enum Trade {
+    CLOTHES,
+    TOYS,
+    BICYCLES,
+    SPORT,
+    CULTURE,
+    SCHOOL;
+
+    /** The product for which a shop of this trade is admitted. */
+    public Product product() {
+        return new Product(name());
+    }
+}
