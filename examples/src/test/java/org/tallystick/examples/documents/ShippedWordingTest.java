@@ -38,9 +38,6 @@ class ShippedWordingTest {
                     "BalanceOf",
                     "balances"));
 
-    /** Being rewritten. */
-    private static final Set<String> NOT_YET = Set.of("Casework");
-
     private record Shipped(Path source, String packageName, String name) {}
 
     @TestFactory
@@ -48,7 +45,6 @@ class ShippedWordingTest {
         List<Shipped> all = shipped();
         assertThat(all).extracting(Shipped::name).contains("Guestbook", "TokenContract", "MembersContract");
         return all.stream()
-                .filter(contract -> !NOT_YET.contains(contract.name()))
                 .map(contract -> DynamicTest.dynamicTest(contract.name(), () -> check(contract)));
     }
 

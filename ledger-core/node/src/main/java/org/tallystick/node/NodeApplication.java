@@ -17,8 +17,8 @@ import org.tallystick.projection.SqlProjection;
  * An application that the program and the starter run inside their node, when the setting {@code application} names it.
  *
  * <p>It is found by {@link java.util.ServiceLoader}: the class needs a public constructor without parameters, and a line in
- * {@code META-INF/services/org.tallystick.node.NodeApplication}. Each node makes an instance of its own. All methods are called
- * on the thread that starts the node, and only {@link #configure} may block.
+ * {@code META-INF/services/org.tallystick.node.NodeApplication}. Each node makes an instance of its own. All methods but
+ * {@link #mandate} are called on the thread that starts the node, and of those only {@link #configure} may block.
  */
 public interface NodeApplication {
     /** The value of the setting {@code application} that selects this one. */
@@ -31,6 +31,16 @@ public interface NodeApplication {
 
     /** Adds to the genesis of a new ledger what {@link #contracts()} cannot, such as a built-in contract. */
     default void amendGenesis(Genesis.Builder genesis) {}
+
+    /**
+     * What the governors must decide before this node's organisation can run the application, such as the roles of its keys.
+     * {@code tallystick propose mandate} proposes it. Called on a thread of the running node; may block.
+     *
+     * @throws SettingException for a value that cannot be used
+     */
+    default List<Call<?>> mandate(Values values, Ledger ledger) {
+        return List.of();
+    }
 
     /** The application's own settings. Any other name that begins with {@code application.} is refused. */
     default List<Option> options() {

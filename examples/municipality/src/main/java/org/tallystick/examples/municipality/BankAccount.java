@@ -1,9 +1,6 @@
 package org.tallystick.examples.municipality;
 
 import org.tallystick.application.Secrets;
-import org.tallystick.crypto.Hash;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.value.Bytes;
 
 /**
  * Where a shop or a household is paid.

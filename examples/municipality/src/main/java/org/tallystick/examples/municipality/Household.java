@@ -10,10 +10,7 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.crypto.Hash;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.value.AccountId;
-import org.tallystick.value.Bytes;
+import org.tallystick.model.AccountId;
 
 /**
  * The dossier of a household. Its id is random. The auditor cannot read it, and a version counts only once an order has adopted it.

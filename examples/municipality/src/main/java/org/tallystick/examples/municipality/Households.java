@@ -15,7 +15,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
-import org.tallystick.value.AccountId;
+import org.tallystick.model.AccountId;
 
 /** Finds the current versions of households. Safe for use by several threads; methods block. */
 public final class Households {

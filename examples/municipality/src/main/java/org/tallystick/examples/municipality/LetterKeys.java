@@ -11,11 +11,10 @@ import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.crypto.Hash;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
-import org.tallystick.value.AccountId;
+import org.tallystick.model.AccountId;
 
 /**
  * The code of a parent's letter, and the keys that follow from it: one to sign in with, and one for each right. No code is stored.
@@ -45,7 +44,7 @@ public final class LetterKeys {
     /** A parent with a new letter. */
     public Guardian guardian(String name, Optional<Address> address) {
         Hash salt = Secrets.random();
-        return new Guardian(name, address, salt, AccountId.of(signInKey(codeOf(salt)).publicKey()));
+        return new Guardian(name, address, salt, AccountCodec.idOf(signInKey(codeOf(salt)).publicKey()));
     }
 
     /** The code that a parent's letter shows. */
@@ -59,7 +58,7 @@ public final class LetterKeys {
 
     /** The account that the ledger knows as a parent's letter for one right. */
     public AccountId accountFor(Guardian guardian, AccountId right) {
-        return AccountId.of(keyFor(code(guardian), right).publicKey());
+        return AccountCodec.idOf(keyFor(code(guardian), right).publicKey());
     }
 
     /** The one or two calls that grant a member a right, with the letters of those who may open it. */

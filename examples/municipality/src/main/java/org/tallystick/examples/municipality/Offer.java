@@ -1,11 +1,9 @@
 package org.tallystick.examples.municipality;
 
 import java.time.LocalDate;
-import java.time.Period;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.value.Amount;
 
 /**
  * Who gets what for which purpose. It never changes, so each grant keeps its rules.
@@ -46,16 +44,18 @@ public record Offer(
     }
 
     /**
-     * What a person gets; empty if nothing.
+     * What a person gets; empty if nothing. A person counts from the lowest age to the end of the quarter of outgrowing the highest.
      *
      * @param day on which the age counts
      */
     public Optional<Quantity> grantFor(LocalDate born, int income, LocalDate day) {
-        int age = Period.between(born, day).getYears();
-        if (born.isAfter(day) || age < minAge || age > maxAge || income > maxIncome) {
+        LocalDate startOfQuarter = LocalDate.of(day.getYear(), (day.getMonthValue() - 1) / 3 * 3 + 1, 1);
+        boolean isTooYoung = born.plusYears(minAge).isAfter(day);
+        boolean isTooOld = born.plusYears(maxAge + 1L).isBefore(startOfQuarter);
+        if (isTooYoung || isTooOld || income > maxIncome) {
             return Optional.empty();
         }
-        long whole = (age >= OLDER_FROM ? olderAmount : amount).units().units();
+        long whole = (born.plusYears(OLDER_FROM).isAfter(day) ? amount : olderAmount).units().units();
         long excess = (long) income - fullIncome;
         long units = excess <= 0 ? whole : whole - whole * excess / (2L * (maxIncome - fullIncome));
         return units == 0 ? Optional.empty() : Optional.of(new Quantity(amount.measure(), Amount.of(units)));

@@ -16,7 +16,7 @@ import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Households.Addressee;
-import org.tallystick.value.AccountId;
+import org.tallystick.model.AccountId;
 
 /** What all parts of the application share. It holds no state. Safe for use by several threads; methods may block. */
 public final class Town {

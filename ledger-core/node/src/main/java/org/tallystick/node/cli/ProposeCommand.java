@@ -49,6 +49,7 @@ import picocli.CommandLine.Parameters;
             "  remove-governor NAME               a governor",
             "  thresholds DECIDE RECOVER          how many governors are needed",
             "  delay TIME                         of decisions, such as 0s, 90m or 48h",
+            "  mandate                            what this node's application needs",
             "  epoch                              a new epoch, so a restored node votes"
         })
 final class ProposeCommand implements Remote {
@@ -193,10 +194,18 @@ final class ProposeCommand implements Remote {
                 List.of(new Change.RemoveGovernor(node.governor(words.get(1)).account()));
             case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
             case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
+            case "mandate 0" -> mandate(node);
             // Every change ends the epoch, even one that sets the parameters that are in force.
             case "epoch 0" -> List.of(new Change.SetParameters(ledger.config().parameters()));
             default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
         };
+    }
+
+    private static List<Call<?>> mandate(RunningNode node) {
+        NodeApplication application = node.settings()
+                .application()
+                .orElseThrow(() -> Exit.USAGE.because("this node runs no application; propose it where one runs"));
+        return application.mandate(node.settings().applicationValues().orElseThrow(), node.ledger());
     }
 
     /** A newcomer writes its own card, and the governors' admission would take any key from its organisation. */

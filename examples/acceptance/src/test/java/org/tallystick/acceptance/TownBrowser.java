@@ -1,0 +1,159 @@
+package org.tallystick.acceptance;
+
+import java.net.URI;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.ElementHandle;
+import com.microsoft.playwright.options.FilePayload;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * The base of the town's browser tests, which share one town. A test calls {@link #speak} first. In Dutch it has a phone and a
+ * pointer; in English a desk and the keyboard alone. Texts are given as "English|Dutch".
+ */
+@Timeout(600)
+abstract class TownBrowser extends InBrowser {
+    private static final int PHONE = 360;
+    private static final int DESK = 1280;
+    private static final int MAX_TABS = 200;
+
+    private static MadeUpTown shared;
+
+    final MadeUpTown town = sharedTown();
+
+    String language = "en";
+
+    private static synchronized MadeUpTown sharedTown() {
+        if (shared == null) {
+            shared = MadeUpTown.startTemporary();
+        }
+        return shared;
+    }
+
+    /** Prints what the pages showed last, for a test that has failed. */
+    @RegisterExtension
+    final AfterTestExecutionCallback lastPages = context -> context.getExecutionException()
+            .ifPresent(failure -> browser.contexts().stream()
+                    .flatMap(visitor -> visitor.pages().stream())
+                    .forEach(page -> failure.addSuppressed(new AssertionError(
+                            page.url() + ": " + page.innerText("body").replace('\n', ' ')))));
+
+    @AfterEach
+    void nothingWentWrong() {
+        browser.contexts().forEach(BrowserContext::close);
+        assertThat(errors).isEmpty();
+    }
+
+    /** Chooses {@code en} or {@code nl}. */
+    void speak(String spoken) {
+        language = spoken;
+    }
+
+    /** A new browser at a path such as {@code holder?code=...}. */
+    Page open(String path) {
+        return open(town.uri(), path);
+    }
+
+    private Page open(URI gateway, String path) {
+        return visitor(language, language.equals("nl") ? PHONE : DESK, gateway + "/app/#/" + path);
+    }
+
+    /** A new browser in which one of the three officers has signed in. */
+    Page officer(int index) {
+        return signIn(open("office"), MadeUpTown.OFFICERS.get(index));
+    }
+
+    /** A new browser in which the auditor has signed in. */
+    Page auditor() {
+        return signIn(open(town.auditorUri(), "audit"), MadeUpTown.AUDITOR_NAME);
+    }
+
+    private static Page signIn(Page page, String name) {
+        page.locator("main button").first().click();
+        page.locator("main").getByText(name).first().click();
+        page.waitForSelector("header nav");
+        return page;
+    }
+
+    /** Goes to a path such as {@code office/shops}, and waits until it is drawn. */
+    void go(Page page, String path) {
+        ElementHandle title = page.querySelector("h1");
+        page.evaluate(
+                "hash => location.hash === hash ? dispatchEvent(new Event('hashchange')) : location.hash = hash",
+                "#/" + path);
+        page.waitForFunction("old => !old.isConnected", title);
+    }
+
+    /** The third officer approves the latest order that waits, without a browser. Returns when it has ended. */
+    Summary approveLatest() {
+        LISTORDERS
+    }
+
+    String text(String both) {
+        return both.replaceFirst(language.equals("en") ? "\\|.*" : ".*\\|", "");
+    }
+
+    /** Waits until a text is visible. */
+    void read(Page page, String both) {
+        see(page, text(both));
+    }
+
+    /** The same; then checks the page with axe-core, and writes {@code target/screenshots/town-NAME-LANGUAGE.png}. */
+    void look(Page page, String both, String name) throws IOException {
+        read(page, both);
+        inspect(page, "town-" + name + "-" + language);
+    }
+
+    static Locator first(Locator all) {
+        return all.filter(new Locator.FilterOptions().setVisible(true)).first();
+    }
+
+    /** Clicks, or goes there with Tab and presses a key. */
+    void operate(Locator target, String key) {
+        if (language.equals("nl")) {
+            target.click();
+            return;
+        }
+        ElementHandle element = target.elementHandle();
+        for (int presses = 0; presses < MAX_TABS; presses++) {
+            Object way = element.evaluate("""
+                e => e === document.activeElement ? ''
+                  : e.compareDocumentPosition(document.activeElement) & 4 ? 'Shift+Tab' : 'Tab'""");
+            target.page().keyboard().press(way.equals("") ? key : way.toString());
+            if (way.equals("")) {
+                return;
+            }
+        }
+        throw new AssertionError("the keyboard does not reach " + target);
+    }
+
+    /** Presses links, buttons and summaries in turn; each label is a pattern for the whole text. Waits for a link's screen. */
+    void press(Page page, String... labels) {
+        for (String label : labels) {
+            Locator target = first(page.locator("a, button:not([aria-disabled]), summary")
+                    .filter(new Locator.FilterOptions().setHasText(Pattern.compile("^" + text(label) + "$"))));
+            ElementHandle title = target.getAttribute("href") == null ? null : page.querySelector("h1");
+            operate(target, "Enter");
+            if (title != null) {
+                page.waitForFunction("old => !old.isConnected", title);
+            }
+        }
+    }
+
+    /** Replaces the text of the field with a name. */
+    void type(Page page, String name, String value) {
+        operate(first(page.locator("[name=" + name + "]")), "End");
+        page.keyboard().press("Control+a");
+        page.keyboard().insertText(value);
+    }
+
+    /** Toggles the box with a name. */
+    void tick(Page page, String name) {
+        operate(first(page.locator("[name=" + name + "]")), "Space");
+    }
+
+    /** Chooses a file in the first field for one. */
+    void choose(Page page, String name, byte[] content) {
+        page.locator("input[type=file]").first().setInputFiles(new FilePayload(name, "application/octet-stream", content));
+    }
+}

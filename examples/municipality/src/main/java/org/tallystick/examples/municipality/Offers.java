@@ -1,0 +1,77 @@
+package org.tallystick.examples.municipality;
+
+/** The contract that keeps each scheme's {@link Offer}, beside its money in {@link Entitlement}. */
+public final class Offers extends RecordContract {
+    private static final String ENGLISH = """
+            Describe = Give {scheme.name} its rules, as “{offer.title}”.
+            Described = {scheme.name} has got its rules, as “{offer.title}”.
+            OfferOf = The rules of {scheme.name}.
+            AlreadyDescribed = This scheme has its rules already, and they never change.
+            """;
+
+    private static final String DUTCH = """
+            Describe = Geef {scheme.name} de regels van ‘{offer.title}’.
+            Described = {scheme.name} heeft de regels van ‘{offer.title}’ gekregen.
+            OfferOf = De regels van {scheme.name}.
+            AlreadyDescribed = Deze regeling heeft al regels, en die veranderen niet.
+            describe = regels vastleggen
+            described = regels vastgelegd
+            offers = regels
+            offer = regels
+            scheme = regeling
+            name = naam
+            title = titel
+            form = soort
+            amount = bedrag
+            olderAmount = bedrag vanaf 12 jaar
+            minAge = vanaf leeftijd
+            maxAge = tot en met leeftijd
+            fullIncome = volledig tot inkomen (%)
+            maxIncome = deels tot inkomen (%)
+            trades = branches
+            measure = eenheid
+            units = hoeveelheid
+            uses = keer
+            Measure.MONEY = geld
+            Measure.USES = keren
+            Form.BUDGET = euro’s voor in de winkel
+            Form.USES = een aantal keer toegang
+            Form.BILLS = schoolkosten, met rekening
+            Form.ON_REQUEST = schoolkosten, met steekproef
+            Trade.CLOTHES = kleding
+            Trade.TOYS = speelgoed
+            Trade.BICYCLES = fietsen
+            Trade.SPORT = sport
+            Trade.CULTURE = cultuur
+            Trade.SCHOOL = school
+            """;
+
+    /** An issuer's order gives a scheme its offer, once. */
+    public record Describe(Scheme scheme, Offer offer) implements Call<Void> {}
+
+    /** The offer of a scheme. */
+    public record OfferOf(Scheme scheme) implements Query<Optional<Offer>> {}
+
+    /** A scheme has its offer. */
+    public record Described(Scheme scheme, Offer offer) implements Event {}
+
+    /** The scheme has an offer already. */
+    public record AlreadyDescribed() implements Reason {}
+
+    private final StateMap<Scheme, Offer> offers = lookup("offers", Scheme.class, Offer.class);
+
+    /** Version 1. */
+    public Offers() {
+        super("offers", 1);
+        labels("en", ENGLISH);
+        labels("nl", DUTCH);
+        act(Describe.class, (call, context) -> {
+            context.requireRole(Entitlement.ISSUER, call.scheme().name(), Amount.ZERO);
+            context.requireApproval();
+            require(offers.get(context, call.scheme()).isEmpty(), new AlreadyDescribed());
+            offers.put(context, call.scheme(), call.offer());
+            context.emit(new Described(call.scheme(), call.offer()));
+        });
+        query(OfferOf.class, (query, context) -> offers.get(context, query.scheme()));
+    }
+}

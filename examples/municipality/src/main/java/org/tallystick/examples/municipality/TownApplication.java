@@ -1,0 +1,100 @@
+package org.tallystick.examples.municipality;
+
+/**
+ * The application that the setting {@code application=municipality} loads: at the town's node, and with {@code application.audits}
+ * at the auditor's. The other organisations run plain nodes. {@code docs/run-a-town.md} has the steps.
+ */
+public final class TownApplication extends Application {
+    /** The value of the setting {@code application}. */
+    public static final String NAME = "municipality";
+
+    private static final String PIN_SIGNER = "pin";
+
+    /** Each registers what one package adds. */
+    private static final List<BiConsumer<Town, Definition>> PARTS = List.of(
+            SchemesPart::install,
+            FamiliesPart::install,
+            LettersPart::install,
+            HolderPart::install,
+            RequestsPart::install,
+            TillPart::install,
+            ShopsPart::install,
+            PaperPart::install,
+            PayoutsPart::install,
+            AuditPart::install,
+            FiguresPart::install);
+
+    /** Asks what every page shows of the town. */
+    public record AboutTown() implements Operation.Read<TownFacts> {}
+
+    /** The public part of the {@link TownSettings}, and whether this is the town's node or the auditor's. */
+    public record TownFacts(
+            String name, String address, String help, String objections, String publicUrl, boolean isOperator) {}
+
+    /** For the service loader. */
+    public TownApplication() {}
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    protected List<Contract<?>> ownContracts() {
+        return List.of(new Entitlement(), new Offers());
+    }
+
+    @Override
+    protected List<Option> ownOptions() {
+        return Stream.of(TownSettings.OPTIONS, TownMandate.OPTIONS, StaffSignIn.OPTIONS)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    protected List<String> ownSigners() {
+        return List.of(StaffSignIn.SIGNER, PIN_SIGNER);
+    }
+
+    @Override
+    public List<Call<?>> mandate(Values values, Ledger ledger) {
+        return TownMandate.calls(values, ledger);
+    }
+
+    @Override
+    protected void define(Definition application) {
+        Values values = application.setup().values();
+        Kit kit = application.kit();
+        boolean isOperator = kit.organisation().equals(kit.responsible());
+        Optional<Signer> pinKey = isOperator ? Optional.of(pinKey(values, kit)) : Optional.empty();
+        Town town = new Town(kit, TownSettings.read(application.setup(), isOperator), pinKey);
+
+        StaffSignIn.fromSettings(values).install(application);
+        application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
+        application.keep(Household.KIND);
+        application.keep(Business.KIND);
+        application.files(Pages.beside(TownApplication.class.getResource("pages/app.js")));
+        application.read(AboutTown.class, Access.of(caller -> true), (about, request) -> factsOf(town));
+        PARTS.forEach(part -> part.accept(town, application));
+    }
+
+    private static Signer pinKey(Values values, Kit kit) {
+        Signer key = values.signer(PIN_SIGNER);
+        if (AccountCodec.idOf(key.publicKey()).equals(kit.service())
+                || key.publicKey().equals(values.signer(StaffSignIn.SIGNER).publicKey())) {
+            throw values.wrong(PIN_SIGNER + "-key", "it must be another key than that of the service and of sign-in");
+        }
+        return key;
+    }
+
+    private static TownFacts factsOf(Town town) {
+        TownSettings settings = town.settings();
+        return new TownFacts(
+                settings.name(),
+                settings.address(),
+                settings.help(),
+                settings.objections(),
+                settings.publicUrl().toString(),
+                town.isOperator());
+    }
+}

@@ -1,0 +1,63 @@
+package org.tallystick.examples.municipality;
+
+/**
+ * What a town says of itself. At the auditor's node all but the name and the address of the pages can be empty.
+ *
+ * @param name as people read it, such as {@code Gemeente Kerfstede}
+ * @param address the sender of its letters, on one line
+ * @param help where people reach a person
+ * @param objections where people object to a decision
+ * @param iban the account from which it pays
+ * @param bic of that account's bank, if the bank asks for it
+ * @param publicUrl the address of the pages, which ends with {@code /app/}
+ */
+public record TownSettings(
+        String name, String address, String help, String objections, String iban, Optional<String> bic, URI publicUrl) {
+    private static final Option NAME = new Option("town.name", "", "The town's name as people read it");
+    private static final Option ADDRESS = new Option("town.address", "", "The sender of letters, on one line");
+    private static final Option HELP = new Option("town.help", "", "Where people reach a person: telephone and desk");
+    private static final Option OBJECTIONS =
+            new Option("town.objections", "", "Where people object to a decision; the address if empty");
+    private static final Option IBAN = new Option("town.iban", "", "The account from which the town pays");
+    private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank asks for it");
+
+    static final List<Option> OPTIONS = List.of(NAME, ADDRESS, HELP, OBJECTIONS, IBAN, BIC);
+
+    /** Reads and checks the settings; an error names the one that is wrong. */
+    static TownSettings read(Setup setup, boolean isOperator) {
+        Values values = setup.values();
+        for (Option option : isOperator ? List.of(NAME, ADDRESS, HELP, IBAN) : List.of(NAME)) {
+            if (values.text(option.key()).isEmpty()) {
+                throw values.wrong(option.key(), "it is empty. " + option.meaning());
+            }
+        }
+        String address = values.text(ADDRESS.key());
+        return new TownSettings(
+                values.text(NAME.key()),
+                address,
+                values.text(HELP.key()),
+                given(values, OBJECTIONS).orElse(address),
+                isOperator ? values.read(IBAN.key(), Iban::new).value() : "",
+                given(values, BIC).map(text -> values.read(BIC.key(), TownSettings::checkedBic)),
+                pagesOf(setup.settings()));
+    }
+
+    private static Optional<String> given(Values values, Option option) {
+        return Optional.of(values.text(option.key())).filter(text -> !text.isEmpty());
+    }
+
+    private static String checkedBic(String typed) {
+        if (!typed.matches("[A-Z]{6}[A-Z0-9]{2}([A-Z0-9]{3})?")) {
+            throw new IllegalArgumentException("a BIC has 8 or 11 capitals and digits");
+        }
+        return typed;
+    }
+
+    /** Letters name the first of the gateway's addresses. */
+    private static URI pagesOf(NodeSettings settings) {
+        String scheme = settings.text(Setting.GATEWAY_KEY_STORE).isEmpty() ? "http://" : "https://";
+        String addresses = settings.text(Setting.GATEWAY_ADDRESSES);
+        String gateway = addresses.isEmpty() ? scheme + settings.text(Setting.GATEWAY_LISTEN) : addresses.split("[,\\s]", 2)[0];
+        return URI.create(gateway.replaceFirst("/*$", "/app/"));
+    }
+}

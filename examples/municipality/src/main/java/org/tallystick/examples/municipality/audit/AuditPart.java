@@ -1,0 +1,9 @@
+package org.tallystick.examples.municipality.audit;
+
+/** What this package adds to the application. */
+public final class AuditPart {
+    private AuditPart() {}
+
+    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
+    public static void install(Town town, Application.Definition application) {}
+}

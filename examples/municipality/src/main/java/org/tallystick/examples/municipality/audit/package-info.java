@@ -1,0 +1,2 @@
+/** What the auditor sees. */
+package org.tallystick.examples.municipality.audit;

@@ -1,0 +1,78 @@
+package org.tallystick.examples.municipality.demo;
+
+/** Opens a node from the settings in its directory as {@code tallystick run} does, but with the town's movable clock. */
+final class MadeUpNode {
+    static final String SETTINGS = "tallystick.properties";
+
+    /** Where libraries unpack their native code, which a killed process leaves behind. */
+    private static final String NATIVE = "native";
+
+    private static final String OF_APPLICATION = "application.";
+
+    private MadeUpNode() {}
+
+    /**
+     * Runs a node in a process of its own, which ends with its standard input. The arguments are the town's directory, the node's
+     * index, and the directory in which the node is at home.
+     */
+    public static void main(String[] arguments) throws IOException {
+        System.setOut(System.err); // only that goes to the log
+        Clock clock = new SharedClock(Path.of(arguments[0])).withZone(ZoneOffset.UTC);
+        try (NodeSettings settings = settingsIn(Path.of(arguments[2]));
+                Ledger running = builder(settings, clock, List.of()).open()) {
+            System.in.readAllBytes();
+        }
+    }
+
+    /** The command for {@link #main}, with the options of this JVM. */
+    static ChildJvm.Command command(Path home) throws IOException {
+        return ChildJvm.command(MadeUpNode.class)
+                .jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments())
+                .jvmOptions("-Djava.io.tmpdir=" + Files.createDirectories(home.resolveSibling(NATIVE)))
+                .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
+                .arguments(home)
+                .errorsTo(Path.of(home + ".log"))
+                .endsWithItsInput();
+    }
+
+    /** The node with all its services; it gets typed clients for some further contracts. */
+    static LedgerBuilder builder(NodeSettings settings, Clock clock, List<Contract<?>> contracts) {
+        Optional<SqlProjection> projection = settings.flag(Setting.PROJECTION)
+                ? Optional.of(SqlProjection.embedded(settings.path(Setting.DIRECTORY)))
+                : Optional.empty();
+        return settings.addServices(settings.builder(contracts).clock(clock), projection);
+    }
+
+    /** The settings of the node in a directory. */
+    static NodeSettings settingsIn(Path home) throws IOException {
+        Properties file = read(home);
+        Map<Setting, String> given = new EnumMap<>(Setting.class);
+        Stream.of(Setting.values())
+                .filter(setting -> file.containsKey(setting.key()))
+                .forEach(setting -> given.put(setting, file.getProperty(setting.key())));
+        given.put(Setting.DIRECTORY, home.toString());
+        Map<String, String> ofApplication = file.stringPropertyNames().stream()
+                .filter(name -> name.startsWith(OF_APPLICATION))
+                .collect(Collectors.toMap(name -> name.substring(OF_APPLICATION.length()), file::getProperty));
+        return new NodeSettings("the setting ", given, ofApplication);
+    }
+
+    /** What the file of settings has; nothing if there is none. */
+    static Properties read(Path home) throws IOException {
+        Properties file = new Properties();
+        if (Files.exists(home.resolve(SETTINGS))) {
+            file.load(new StringReader(Files.readString(home.resolve(SETTINGS))));
+        }
+        return file;
+    }
+
+    /** Sets some settings and keeps the others, in one step. */
+    static void set(Path home, Map<String, String> values) throws IOException {
+        Properties file = read(home);
+        file.putAll(values);
+        StringWriter text = new StringWriter();
+        file.store(text, "The settings of a made-up organisation.");
+        Path draft = Files.writeString(Files.createDirectories(home).resolve(SETTINGS + ".draft"), text.toString());
+        Files.move(draft, home.resolve(SETTINGS), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,296 @@
+package org.tallystick.examples.municipality.demo;
+
+/**
+ * Four organisations on this machine, each with a node and a directory of the program's kind. It holds the keys of all governors,
+ * and one clock for all. Safe for use by several threads, as long as they start and stop different nodes.
+ */
+public final class MadeUpTown implements AutoCloseable {
+    /** The organisation that runs the schemes, and the first name of each. */
+    public static final String TOWN = "municipality";
+
+    /** It holds the second copy of all dossiers. */
+    public static final String NEIGHBOUR = "neighbour";
+
+    /** It only validates and governs. Its node always runs in this JVM. */
+    public static final String FOUNDATION = "foundation";
+
+    /** It runs the application to audit the town. */
+    public static final String AUDITOR = "auditor";
+
+    /** All four. */
+    public static final List<String> ORGANISATIONS = List.of(TOWN, NEIGHBOUR, FOUNDATION, AUDITOR);
+
+    /** The names of the town's officers. */
+    public static final List<String> OFFICERS = List.of("Olga Visser", "Omar Haddad", "Otto de Wit");
+
+    /** The name of the one person at the auditor's. */
+    public static final String AUDITOR_NAME = "Anna Kuiper";
+
+    /** The account from which the town pays. */
+    public static final String IBAN = "NL69TEST0000000001";
+
+    /** Staff sign in again when less than this is left. */
+    private static final Duration SIGN_IN_MARGIN = Duration.ofHours(1);
+
+    private record StaffSession(ApplicationClient client, Instant until) {}
+
+    private final Path directory;
+    private final boolean processes;
+    private final SharedClock clock;
+    private final LocalCluster cluster;
+    private final Map<String, NodeSettings> settings = new ConcurrentHashMap<>();
+    private final Map<String, URI> gateways = new ConcurrentHashMap<>();
+    private final Map<String, StaffSession> sessions = new HashMap<>(); // guarded by itself
+
+    /**
+     * Founds the ledger, or resumes that of the directory. Starts nothing.
+     *
+     * @param processes whether each node but the foundation's gets a process of its own
+     */
+    public MadeUpTown(Path directory, boolean processes) throws IOException {
+        this.directory = Files.createDirectories(directory.toAbsolutePath());
+        this.processes = processes;
+        this.clock = new SharedClock(this.directory);
+        this.cluster = Founding.cluster(this.directory);
+    }
+
+    /** A town in this JVM that serves. */
+    public static MadeUpTown start(Path directory) throws IOException {
+        MadeUpTown town = new MadeUpTown(directory, false);
+        try {
+            town.open(step -> {});
+            return town;
+        } catch (IOException | RuntimeException e) {
+            town.close();
+            throw e;
+        }
+    }
+
+    /** The same in a temporary directory, for tests. It ends, and its directory goes, with the JVM. */
+    public static MadeUpTown startTemporary() {
+        try {
+            MadeUpTown town = start(Files.createTempDirectory("town"));
+            Runtime.getRuntime().addShutdownHook(new Thread(town::closeAndDelete));
+            return town;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void closeAndDelete() {
+        close();
+        try (Stream<Path> tree = Files.walk(directory)) {
+            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Does what is still to do of the founding, starts all nodes, and returns when they serve. It names each step as it begins. */
+    public void open(Consumer<String> progress) throws IOException {
+        progress.accept("Writing the keys and settings of four organisations");
+        for (String name : ORGANISATIONS) {
+            Founding.install(cluster, name, home(name));
+        }
+        progress.accept("Starting their nodes");
+        ORGANISATIONS.parallelStream().forEach(this::start);
+        progress.accept("Waiting until they agree");
+        cluster.awaitRunning(ORGANISATIONS.indexOf(FOUNDATION));
+        progress.accept("Checking the governors' mandates for the town and its auditor");
+        for (String name : List.of(AUDITOR, TOWN)) {
+            Founding.giveMandate(cluster, ledger(), name, home(name));
+        }
+        progress.accept("Waiting for the pages");
+        List.of(TOWN, AUDITOR).forEach(this::awaitServing);
+    }
+
+    /** The directory of the whole town. */
+    public Path directory() {
+        return directory;
+    }
+
+    /** The directory of an organisation's node. */
+    public Path home(String organisation) {
+        return directory.resolve(organisation);
+    }
+
+    /** Starts an organisation's node, or starts it again. It does not serve at once; see {@link #awaitServing}. */
+    public void start(String organisation) {
+        stop(organisation);
+        int index = ORGANISATIONS.indexOf(organisation);
+        try {
+            NodeSettings node = MadeUpNode.settingsIn(home(organisation));
+            settings.put(organisation, node);
+            if (node.application().isPresent()) {
+                gateways.put(organisation, URI.create("http://" + node.text(Setting.GATEWAY_LISTEN)));
+            }
+            boolean isFoundation = organisation.equals(FOUNDATION);
+            if (processes && !isFoundation) {
+                cluster.spawn(index, MadeUpNode.command(home(organisation)));
+            } else {
+                List<Contract<?>> typed = isFoundation ? new TownApplication().contracts() : List.of();
+                cluster.start(index, unused -> MadeUpNode.builder(node, clock(), typed));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start the node of " + organisation, e);
+        }
+    }
+
+    /** Ends an organisation's node. One in a process of its own gets no warning. */
+    public void stop(String organisation) {
+        cluster.kill(ORGANISATIONS.indexOf(organisation));
+        Optional.ofNullable(settings.remove(organisation)).ifPresent(NodeSettings::close);
+    }
+
+    /** Blocks until the application of the town or of the auditor answers from its lists. */
+    public void awaitServing(String organisation) {
+        clientAt(organisation, key("visitor")).call(new ListSchemes());
+    }
+
+    /** The foundation's node, with typed clients for all contracts. */
+    public Ledger ledger() {
+        return cluster.node(ORGANISATIONS.indexOf(FOUNDATION));
+    }
+
+    /** Asks the foundation's node, which can be a moment behind the town's. */
+    public <R> R query(Query<R> query) {
+        return ledger().query(query).join();
+    }
+
+    /** Three of the four governors agree. */
+    public void decide(Call<?>... calls) {
+        cluster.decideThrough(ledger(), calls);
+    }
+
+    /** One governor uploads a version, and three release it; returns when it is in force. */
+    public void release(Contract<?> contract) {
+        cluster.releaseThrough(ledger(), contract);
+    }
+
+    /** The clock of all nodes. */
+    public Clock clock() {
+        return clock.withZone(ZoneOffset.UTC);
+    }
+
+    /** Moves the clocks of all nodes on. */
+    public void advance(Duration by) {
+        clock.advance(by);
+    }
+
+    /** The time of all nodes. */
+    public Instant now() {
+        return clock.instant();
+    }
+
+    /** The town's day. */
+    public LocalDate today() {
+        return Town.day(now());
+    }
+
+    /** A key for any use: the same at each start of this town. */
+    public PrivateKey key(String use) {
+        return cluster.accountKey(use);
+    }
+
+    /** The key of an organisation's governor. */
+    public PrivateKey governorKey(String organisation) {
+        return cluster.governorKey(Founding.GOVERNORS.indexOf(organisation));
+    }
+
+    /** One of the town's keys {@code service}, {@code sign-in} and {@code pin}, as a thief of that key would have it. */
+    public Signer signer(String name) {
+        return settings.get(TOWN).applicationValues().orElseThrow().signer(name);
+    }
+
+    /** The town's gateway, without a path. The pages are under {@code /app/}. */
+    public URI uri() {
+        return gateways.get(TOWN);
+    }
+
+    /** The auditor's gateway. */
+    public URI auditorUri() {
+        return gateways.get(AUDITOR);
+    }
+
+    /** A visitor of the town's application. */
+    public ApplicationClient client(Signer key) {
+        return clientAt(TOWN, key);
+    }
+
+    /** A visitor of the application of the town or of the auditor. */
+    public ApplicationClient clientAt(String organisation, Signer key) {
+        return new ApplicationClient(gateways.get(organisation), ledger().chainId(), key, clock());
+    }
+
+    /** One of the {@link #OFFICERS}, signed in for at least an hour. */
+    public ApplicationClient officer(int index) {
+        return staff(TOWN, OFFICERS.get(index));
+    }
+
+    /** The auditor at the auditor's node, signed in for at least an hour. */
+    public ApplicationClient auditor() {
+        return staff(AUDITOR, AUDITOR_NAME);
+    }
+
+    private ApplicationClient staff(String organisation, String name) {
+        synchronized (sessions) {
+            StaffSession session = sessions.get(name);
+            if (session == null || session.until().isBefore(now().plus(SIGN_IN_MARGIN))) {
+                ApplicationClient client = clientAt(organisation, key("staff " + name));
+                session = new StaffSession(client, MadeUpProvider.signIn(client, name).until());
+                sessions.put(name, session);
+            }
+            return session.client();
+        }
+    }
+
+    /**
+     * The first officer prepares an order, and the second approves it. Returns the operation's answer when the order is done.
+     *
+     * @throws IllegalStateException if a step fails
+     */
+    public <R> R carryOut(Operation.Write<R> operation) {
+        R answer = officer(0).call(operation);
+        for (Draft draft : draftsIn(answer)) {
+            Summary order = officer(1).approve(officer(0).submit(draft));
+            if (order.state() != Standing.DONE || order.failed() > 0) {
+                throw new IllegalStateException("the order " + order.kind() + " has failed: " + failuresOf(order));
+            }
+        }
+        return answer;
+    }
+
+    private Object failuresOf(Summary order) {
+        FAILURES
+    }
+
+    /** The drafts that an answer is or has as fields, as the pages find them. */
+    private static List<Draft> draftsIn(Object answer) {
+        if (answer instanceof Draft draft) {
+            return List.of(draft);
+        } else if (answer instanceof Optional<?> optional) {
+            return optional.map(MadeUpTown::draftsIn).orElse(List.of());
+        } else if (answer instanceof List<?> items) {
+            return items.stream().flatMap(item -> draftsIn(item).stream()).toList();
+        }
+        List<Draft> drafts = new ArrayList<>();
+        if (answer instanceof Record) {
+            for (RecordComponent field : answer.getClass().getRecordComponents()) {
+                try {
+                    drafts.addAll(draftsIn(field.getAccessor().invoke(answer)));
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalArgumentException("the answer must be a public record", e);
+                }
+            }
+        }
+        return drafts;
+    }
+
+    @Override
+    public void close() {
+        ORGANISATIONS.forEach(this::stop);
+        cluster.close();
+    }
+}

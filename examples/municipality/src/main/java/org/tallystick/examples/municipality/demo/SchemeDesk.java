@@ -1,0 +1,40 @@
+package org.tallystick.examples.municipality.demo;
+
+/** Does over HTTP what the officer's screens for schemes do. */
+public final class SchemeDesk {
+    /** The cents of one use in the schemes that {@link #create} makes. */
+    public static final long PRICE = 450;
+
+    private static final long BUDGET = 100_000_000;
+    private static final int MAX_AGE = 120;
+    private static final int FULL_INCOME = 120;
+
+    private SchemeDesk() {}
+
+    /** An offer of €300 for all ages and trades, up to an income of 120%. */
+    public static Offer budget(String title) {
+        return offer(title, Form.BUDGET, Quantity.cents(30_000));
+    }
+
+    /** The same with 10 visits. */
+    public static Offer uses(String title) {
+        return offer(title, Form.USES, Quantity.uses(10));
+    }
+
+    /** The same with €300 for school costs against a bill. */
+    public static Offer bills(String title) {
+        return offer(title, Form.BILLS, Quantity.cents(30_000));
+    }
+
+    /** The same in any form and with any amount. */
+    public static Offer offer(String title, Form form, Quantity amount) {
+        List<Trade> trades = form.atTill() ? List.of(Trade.values()) : List.of();
+        return new Offer(title, form, amount, amount, 0, MAX_AGE, FULL_INCOME, FULL_INCOME, trades);
+    }
+
+    /** Two officers start a scheme for a year from today: with a million euros, no shops, and no pauses between payments. */
+    public static Scheme create(MadeUpTown town, Offer offer) {
+        LocalDate today = town.today();
+        return town.carryOut(new CreateScheme(offer, today, today.plusYears(1), BUDGET, PRICE, false, false)).scheme();
+    }
+}

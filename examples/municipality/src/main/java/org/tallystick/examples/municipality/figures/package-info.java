@@ -1,0 +1,2 @@
+/** The officer's charts. */
+package org.tallystick.examples.municipality.figures;

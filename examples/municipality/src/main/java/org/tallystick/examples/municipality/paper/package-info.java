@@ -1,0 +1,2 @@
+/** Cards, PINs and coupons. */
+package org.tallystick.examples.municipality.paper;

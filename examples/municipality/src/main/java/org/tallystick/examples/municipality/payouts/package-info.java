@@ -1,0 +1,2 @@
+/** Periods, payment files and bank statements. */
+package org.tallystick.examples.municipality.payouts;

@@ -1,0 +1,2 @@
+/** School costs and questions. */
+package org.tallystick.examples.municipality.requests;

@@ -1,0 +1,120 @@
+package org.tallystick.examples.municipality.schemes;
+
+/** Prepares the orders on schemes, and words them for the approver. */
+final class SchemeOrders {
+    private final Town town;
+    private final OrderKind creating = Town.orderKind("create-scheme").notes(this::notesOfNew);
+    private final OrderKind resuming = Town.orderKind("resume-scheme").notes(this::notesOfState);
+    private final OrderKind closing = Town.orderKind("close-scheme").notes(this::notesOfState);
+    private final OrderKind extending = Town.orderKind("extend-scheme").notes(this::notesOfTerms);
+
+    SchemeOrders(Town town) {
+        this.town = town;
+    }
+
+    List<OrderKind> kinds() {
+        return List.of(creating, resuming, closing, extending);
+    }
+
+    /** If the name has been taken meanwhile, the first step reverts as a whole. */
+    NewScheme create(CreateScheme wish, WriteRequest request) {
+        Terms terms = SchemeTerms.of(wish, town.today());
+        Scheme scheme = SchemeTerms.nameOf(town.id().name(), wish.offer(), wish.first());
+        boolean isAwaited = town.kit().orders().open(creating).stream()
+                .flatMap(order -> order.calls(Describe.class).stream())
+                .anyMatch(call -> call.scheme().equals(scheme));
+        Operation.require(!isAwaited && town.schemes().find(scheme).isEmpty(), "NameTaken");
+        List<Step> steps = new ArrayList<>();
+        steps.add(Step.of(new Describe(scheme, wish.offer()), new SetScheme(scheme, terms), new SetState(scheme, State.ACTIVE)));
+        if (wish.admitKnown()) {
+            wish.offer().trades().stream().distinct().forEach(trade -> steps.addAll(admissions(scheme, trade)));
+        }
+        return new NewScheme(scheme, request.prepare(creating, steps));
+    }
+
+    private List<Step> admissions(Scheme scheme, Trade trade) {
+        return town.dossiers().lookup(Business.BY_TRADE, trade).stream()
+                .map(shop -> new AccountId(shop.id()))
+                .filter(shop -> !town.kit().query(new ShopOf(town.id(), shop)).suspended())
+                .map(shop -> Step.of(new Admit(scheme, shop, List.of(trade.product()))))
+                .toList();
+    }
+
+    Draft resume(ResumeScheme wish, WriteRequest request) {
+        return request.prepare(resuming, Step.of(new SetState(paused(wish.scheme()), State.ACTIVE)));
+    }
+
+    Draft close(CloseScheme wish, WriteRequest request) {
+        return request.prepare(closing, Step.of(new SetState(paused(wish.scheme()), State.CLOSED)));
+    }
+
+    private Scheme paused(Scheme scheme) {
+        Operation.require(town.schemes().get(scheme).plan().state() == State.PAUSED, "NotPaused");
+        return scheme;
+    }
+
+    Draft extend(ExtendScheme wish, WriteRequest request) {
+        SchemeView view = town.schemes().get(wish.scheme());
+        Operation.require(!view.hasEnded(), "SchemeEnded");
+        Terms terms = SchemeTerms.extended(view.plan().terms(), wish.budget(), wish.last(), town.today());
+        return request.prepare(extending, Step.of(new SetScheme(wish.scheme(), terms)));
+    }
+
+    private List<Note> notesOfNew(Content order) {
+        List<Note> notes = new ArrayList<>();
+        for (SetScheme call : order.calls(SetScheme.class)) {
+            Terms terms = call.terms();
+            String title = order.calls(Describe.class).stream()
+                    .filter(described -> described.scheme().equals(call.scheme()))
+                    .map(described -> described.offer().title())
+                    .findFirst()
+                    .orElseGet(() -> call.scheme().name());
+            notes.add(termsNote("schemes.new", title, terms));
+            if (terms.rules().measure() == Measure.USES) {
+                notes.add(Note.of("schemes.price", "priceCents", terms.rules().price().units()));
+            }
+            if (terms.rules().pause().isZero() && !terms.rules().claims()) {
+                notes.add(Note.warning("schemes.repeatsUnguarded"));
+            }
+        }
+        int shops = order.calls(Admit.class).size();
+        if (shops > 0) {
+            notes.add(Note.of("schemes.admitsKnown", "count", shops));
+        }
+        return notes;
+    }
+
+    private List<Note> notesOfState(Content order) {
+        return order.calls(SetState.class).stream()
+                .map(call -> call.state() == State.CLOSED
+                        ? Note.warning("schemes.closes", "title", titleOf(call.scheme()))
+                        : Note.of("schemes.resumes", "title", titleOf(call.scheme())))
+                .toList();
+    }
+
+    /** While the order waits, the present terms stand beside the new ones. */
+    private List<Note> notesOfTerms(Content order) {
+        List<Note> notes = new ArrayList<>();
+        for (SetScheme call : order.calls(SetScheme.class)) {
+            notes.add(termsNote("schemes.extended", titleOf(call.scheme()), call.terms()));
+            town.schemes()
+                    .find(call.scheme())
+                    .filter(view -> !order.summary().state().hasEnded())
+                    .ifPresent(view -> notes.add(termsNote("schemes.present", view.offer().title(), view.plan().terms())));
+        }
+        return notes;
+    }
+
+    private static Note termsNote(String key, String title, Terms terms) {
+        return Note.of(
+                key,
+                "title", title,
+                "budgetCents", terms.budget().units(),
+                "firstDay", Town.day(terms.from()).toString(),
+                "lastDay", Town.day(terms.until().minusMillis(1)).toString());
+    }
+
+    private String titleOf(Scheme scheme) {
+        return town.schemes().find(scheme).map(view -> view.offer().title()).orElse(scheme.name());
+    }
+}

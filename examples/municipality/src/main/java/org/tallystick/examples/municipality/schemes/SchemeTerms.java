@@ -1,0 +1,78 @@
+package org.tallystick.examples.municipality.schemes;
+
+/** Checks what an officer has typed of a scheme, and makes its name and terms. Methods refuse the operation with a reason. */
+final class SchemeTerms {
+    private static final long MAX_CENTS = 10_000_000_000L;
+    private static final int MAX_YEAR = 2199;
+    private static final int MAX_AGE = 120;
+    private static final int MAX_INCOME_PERCENT = 9_999;
+    private static final int MAX_TITLE_LENGTH = 40;
+    private static final int MAX_NAME_LENGTH = 64;
+
+    /** Officers can correct a grant up to this multiple of the highest amount of its offer. */
+    private static final int CORRECTION_FACTOR = 2;
+
+    private SchemeTerms() {}
+
+    /** Such as {@code kerfstede/kindpakket/2027}. */
+    static Scheme nameOf(String town, Offer offer, LocalDate first) {
+        String title = TypedText.required(offer.title(), MAX_TITLE_LENGTH);
+        String slug = Normalizer.normalize(title, Normalizer.Form.NFD)
+                .replaceAll("\\p{M}", "")
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-");
+        String name = town + "/" + slug + "/" + first.getYear();
+        Operation.require(title.equals(offer.title()) && name.length() <= MAX_NAME_LENGTH, "BadText");
+        return new Scheme(name);
+    }
+
+    /** The terms of a new scheme. */
+    static Terms of(CreateScheme wish, LocalDate today) {
+        Offer offer = wish.offer();
+        boolean isPeriod = wish.first().getYear() > 1970 && !wish.last().isBefore(wish.first());
+        Operation.require(isPeriod && isPossibleEnd(wish.last(), today), "BadPeriod");
+        requireSoundRules(offer);
+        boolean countsUses = offer.form() == Form.USES;
+        Measure measure = countsUses ? Measure.USES : Measure.MONEY;
+        long price = countsUses ? wish.price() : 1;
+        long highest = Math.max(offer.amount().units().units(), offer.olderAmount().units().units());
+        boolean isInMeasure = offer.amount().measure() == measure && offer.olderAmount().measure() == measure;
+        Operation.require(isInMeasure && price > 0 && highest > 0, "BadBudget");
+        Operation.require(wish.budget() <= MAX_CENTS && highest <= wish.budget() / price, "BadBudget");
+
+        Rules rules = countsUses ? Rules.uses(price) : Rules.money();
+        rules = offer.form().atTill() ? rules : rules.withClaims();
+        return new Terms(
+                Town.startOf(wish.first()),
+                Town.startOf(wish.last().plusDays(1)),
+                Amount.of(wish.budget()),
+                Amount.of(Math.min(CORRECTION_FACTOR * highest * price, wish.budget())),
+                wish.guardsRepeats() ? rules : rules.withPauses(Duration.ZERO, Duration.ZERO));
+    }
+
+    /** The same terms with a higher budget, a later last day, or both. */
+    static Terms extended(Terms old, long budget, LocalDate last, LocalDate today) {
+        Operation.require(isPossibleEnd(last, today), "BadPeriod");
+        Instant until = Town.startOf(last.plusDays(1));
+        Operation.require(budget >= old.budget().units() && !until.isBefore(old.until()), "OnlyMore");
+        Operation.require(budget <= MAX_CENTS, "BadBudget");
+        Terms next = new Terms(old.from(), until, Amount.of(budget), old.each(), old.rules());
+        Operation.require(!next.equals(old), "NothingToDo");
+        return next;
+    }
+
+    private static boolean isPossibleEnd(LocalDate last, LocalDate today) {
+        return !last.isBefore(today) && last.getYear() < MAX_YEAR;
+    }
+
+    private static void requireSoundRules(Offer offer) {
+        Operation.require(isRange(offer.minAge(), offer.maxAge(), MAX_AGE), "BadLimits");
+        Operation.require(isRange(offer.fullIncome(), offer.maxIncome(), MAX_INCOME_PERCENT), "BadLimits");
+        boolean namesTrades = !offer.trades().isEmpty();
+        Operation.require(namesTrades == offer.form().atTill(), "NoTrade");
+    }
+
+    private static boolean isRange(int low, int high, int max) {
+        return 0 <= low && low <= high && high <= max;
+    }
+}

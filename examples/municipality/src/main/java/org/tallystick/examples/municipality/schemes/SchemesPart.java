@@ -1,0 +1,87 @@
+package org.tallystick.examples.municipality.schemes;
+
+/** The operations on schemes. One officer can pause a scheme; all else is an order. */
+public final class SchemesPart {
+    /** Lists the schemes of all years, the latest first. Anyone may. */
+    public record ListSchemes() implements Operation.Read<List<ListedScheme>> {}
+
+    /**
+     * A scheme for the pages.
+     *
+     * @param price the cents of one use; 1 in a scheme of money
+     * @param plan with its budget and totals; only for staff
+     */
+    public record ListedScheme(
+            Scheme scheme,
+            Offer offer,
+            State state,
+            LocalDate first,
+            LocalDate last,
+            boolean hasEnded,
+            Amount price,
+            Optional<Plan> plan) {}
+
+    /**
+     * Prepares a scheme, which runs once the order is approved.
+     *
+     * @param last the last day on which people can pay
+     * @param budget cents that can be granted in all
+     * @param price cents that a provider gets for one use
+     * @param admitKnown whether the known shops of its trades that are not suspended are admitted at once
+     * @param guardsRepeats whether a payment that follows another within seconds is refused or held
+     */
+    public record CreateScheme(
+            Offer offer, LocalDate first, LocalDate last, long budget, long price, boolean admitKnown, boolean guardsRepeats)
+            implements Operation.Write<NewScheme> {}
+
+    /** The name that the scheme will have, and its order. */
+    public record NewScheme(Scheme scheme, Draft order) {}
+
+    /** Stops all payments of a scheme at once. */
+    public record PauseScheme(Scheme scheme) implements Operation.Write<Void> {}
+
+    /** Prepares the end of a pause. */
+    public record ResumeScheme(Scheme scheme) implements Operation.Write<Draft> {}
+
+    /** Prepares the end for good of a scheme that is paused. What is left lapses. */
+    public record CloseScheme(Scheme scheme) implements Operation.Write<Draft> {}
+
+    /** Prepares a higher budget in cents, a later last day, or both. */
+    public record ExtendScheme(Scheme scheme, long budget, LocalDate last) implements Operation.Write<Draft> {}
+
+    private SchemesPart() {}
+
+    /** Registers the kinds of order and the list at both nodes, and the officers' operations at the town's. */
+    public static void install(Town town, Application.Definition application) {
+        SchemeOrders orders = new SchemeOrders(town);
+        orders.kinds().forEach(application::order);
+        Access everybody = Town.STAFF.or(town.shops()).or(town.holders()).or(Access.ANYONE);
+        application.read(ListSchemes.class, everybody, (list, request) -> listed(town, request));
+        if (!town.isOperator()) {
+            return;
+        }
+        application.write(CreateScheme.class, Town.OFFICERS, orders::create);
+        application.write(ResumeScheme.class, Town.OFFICERS, orders::resume);
+        application.write(CloseScheme.class, Town.OFFICERS, orders::close);
+        application.write(ExtendScheme.class, Town.OFFICERS, orders::extend);
+        application.act(
+                PauseScheme.class,
+                Town.OFFICERS,
+                (pause, request) -> request.call(new Pause(town.schemes().get(pause.scheme()).scheme())));
+    }
+
+    private static List<ListedScheme> listed(Town town, Request request) {
+        boolean isStaff = Town.STAFF.accepts(town.kit(), request.caller());
+        return town.schemes().all().stream()
+                .map(view -> new ListedScheme(
+                        view.scheme(),
+                        view.offer(),
+                        view.plan().state(),
+                        view.first(),
+                        view.last(),
+                        view.hasEnded(),
+                        view.plan().terms().rules().price(),
+                        isStaff ? Optional.of(view.plan()) : Optional.empty()))
+                .toList();
+    }
+}

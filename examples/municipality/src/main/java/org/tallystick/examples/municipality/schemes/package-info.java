@@ -1,0 +1,2 @@
+/** Beginning, changing and ending schemes. */
+package org.tallystick.examples.municipality.schemes;

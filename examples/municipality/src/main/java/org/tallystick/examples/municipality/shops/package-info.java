@@ -1,0 +1,2 @@
+/** The registration, admission and suspension of shops. */
+package org.tallystick.examples.municipality.shops;

@@ -1,0 +1,76 @@
+// What all roles know of the town.
+import { Key } from '../../tallystick.js';
+import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
+
+/** @typedef {{name: string}} SchemeName */
+/** @typedef {{measure: 'MONEY' | 'USES', units: number}} Quantity */
+/** @typedef {'BUDGET' | 'USES' | 'BILLS' | 'ON_REQUEST'} Form */
+/** @typedef {'CLOTHES' | 'TOYS' | 'BICYCLES' | 'SPORT' | 'CULTURE' | 'SCHOOL'} Trade */
+/** @typedef {{street: string, number: string, postcode: string, place: string}} Address */
+
+/**
+ * @typedef {object} Offer
+ * @property {string} title
+ * @property {Form} form
+ * @property {Quantity} amount
+ * @property {Quantity} olderAmount
+ * @property {number} minAge
+ * @property {number} maxAge
+ * @property {number} fullIncome
+ * @property {number} maxIncome
+ * @property {Trade[]} trades
+ */
+
+/**
+ * As `SchemesPart.ListedScheme`; amounts are cents.
+ * @typedef {object} ListedScheme
+ * @property {SchemeName} scheme
+ * @property {Offer} offer
+ * @property {'WAITING' | 'ACTIVE' | 'PAUSED' | 'CLOSED'} state
+ * @property {string} first
+ * @property {string} last
+ * @property {boolean} hasEnded
+ * @property {number} price
+ * @property {Plan} [plan] only for staff
+ */
+
+/**
+ * @typedef {object} Plan
+ * @property {{budget: number, each: number}} terms
+ * @property {{granted: number, reserved: number, paid: number, refunded: number}} totals
+ * @property {number} writtenOff
+ */
+
+/** As `TownApplication.TownFacts`. It is filled before a screen is drawn. */
+export const town = { name: '', address: '', help: '', objections: '', publicUrl: '', isOperator: true };
+
+/**
+ * Fills `town` once. It asks with a key of its own, since staff have none before they sign in. Without connection it
+ * takes what the browser has stored.
+ * @returns {Promise<void>}
+ */
+export async function loadTown() {
+  if (town.name) {
+    return;
+  }
+  const place = storageKey('town');
+  const stored = localStorage.getItem(place);
+  const fresh = askTown().then((facts) => {
+    Object.assign(town, facts);
+    localStorage.setItem(place, JSON.stringify(facts));
+  });
+  if (!stored) {
+    return fresh;
+  }
+  Object.assign(town, JSON.parse(stored));
+  fresh.catch((error) => isUnreachable(error) || console.error(error));
+}
+
+async function askTown() {
+  return read('AboutTown', {}, await clientFor(await Key.generate()));
+}
+
+/** @returns {Promise<ListedScheme[]>} those of all years, the latest first */
+export function listSchemes() {
+  return read('ListSchemes');
+}

@@ -1,0 +1,42 @@
+// The words for values that several roles show.
+/** @import { Address, Form, Quantity, Trade } from './town.js' */
+import { formatMoney } from '../kit/kit.js';
+import { t } from './texts.js';
+
+/** @type {Trade[]} */
+export const TRADES = ['CLOTHES', 'TOYS', 'BICYCLES', 'SPORT', 'CULTURE', 'SCHOOL'];
+
+/** @type {Form[]} */
+export const FORMS = ['BUDGET', 'USES', 'BILLS', 'ON_REQUEST'];
+
+/**
+ * @param {Trade} trade
+ * @returns {string} without a capital
+ */
+export function tradeName(trade) {
+  return t(`trade.${trade}`);
+}
+
+/**
+ * @param {Form} form
+ * @returns {string}
+ */
+export function formName(form) {
+  return t(`form.${form}`);
+}
+
+/**
+ * @param {Quantity} quantity
+ * @returns {string} such as "€12.50" or "3 visits"
+ */
+export function quantityText({ measure, units }) {
+  return measure === 'USES' ? t('quantity.uses', { count: Number(units) }) : formatMoney(units);
+}
+
+/**
+ * @param {Address} address
+ * @returns {string} on one line
+ */
+export function addressText({ street, number, postcode, place }) {
+  return `${street} ${number}, ${postcode} ${place}`;
+}

@@ -1,0 +1,35 @@
+// The officer's desk. The tabs stand in the order of their folders here.
+/** @import { Screen } from '../kit/router.js' */
+import { t } from '../common/texts.js';
+import { office as families } from '../families/screens.js';
+import { office as figures } from '../figures/screens.js';
+import { oversightScreens } from '../kit/oversight.js';
+import { staffList } from '../kit/sign-in/staff-screen.js';
+import { office as letters } from '../letters/screens.js';
+import { office as paper } from '../paper/screens.js';
+import { office as payouts } from '../payouts/screens.js';
+import { office as requests } from '../requests/screens.js';
+import { office as schemes } from '../schemes/screens.js';
+import { office as shops } from '../shops/screens.js';
+import './order-texts.js';
+
+export * from '../kit/staff.js';
+
+/** @returns {string} */
+export function name() {
+  return t('office.name');
+}
+
+/** @type {Record<string, Screen>} */
+export const screens = {
+  ...schemes,
+  ...families,
+  ...letters,
+  ...requests,
+  ...shops,
+  ...paper,
+  ...payouts,
+  ...figures,
+  ...oversightScreens,
+  staff: { tab: t('office.staff'), title: t('office.staff'), draw: () => staffList() },
+};

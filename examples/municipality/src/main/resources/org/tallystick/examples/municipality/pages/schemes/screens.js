@@ -1,0 +1,13 @@
+// The screens that this folder adds to a role.
+/** @import { Screen } from '../kit/router.js' */
+import { drawNewScheme } from './new-scheme.js';
+import { drawSchemes } from './overview.js';
+import { drawScheme } from './scheme.js';
+import { t } from './texts.js';
+
+/** @type {Record<string, Screen>} */
+export const office = {
+  '': { tab: t('schemes.title'), title: t('schemes.title'), draw: drawSchemes },
+  scheme: { under: '', title: t('scheme.title'), draw: drawScheme },
+  'new-scheme': { under: '', title: t('newScheme.title'), draw: drawNewScheme },
+};

@@ -1,0 +1,16 @@
+package org.tallystick.examples.municipality;
+
+/** The one town of all integration tests in a JVM. Tests make their own schemes, households and shops in it. */
+public final class SharedTown {
+    private static MadeUpTown town;
+
+    private SharedTown() {}
+
+    /** Starts it on the first call. It ends, and its directory goes, with the JVM. */
+    public static synchronized MadeUpTown get() {
+        if (town == null) {
+            town = MadeUpTown.startTemporary();
+        }
+        return town;
+    }
+}

@@ -1,0 +1,63 @@
+package org.tallystick.examples.municipality.schemes;
+
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+@Timeout(300)
+class SchemesIT {
+    private final MadeUpTown town = SharedTown.get();
+
+    @Test
+    void oneOfficerPausesAndOnlyTwoResumeOrClose() {
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget("Pauze"));
+        assertRefused(() -> town.officer(0).call(new CloseScheme(scheme)), "NotPaused");
+
+        town.officer(2).call(new PauseScheme(scheme));
+        Hash order = town.officer(2).prepare(new ResumeScheme(scheme));
+        assertThatThrownBy(() -> town.officer(2).approve(order)).isInstanceOf(OperationRejectedException.class);
+        assertThat(listed(scheme).state()).isEqualTo(State.PAUSED);
+        town.officer(0).approve(order);
+        assertThat(listed(scheme).state()).isEqualTo(State.ACTIVE);
+
+        town.officer(0).call(new PauseScheme(scheme));
+        town.carryOut(new CloseScheme(scheme));
+        assertThat(listed(scheme).hasEnded()).isTrue();
+        assertRefused(() -> town.officer(0).call(new ResumeScheme(scheme)), "NotPaused");
+    }
+
+    @Test
+    void twoOfficersRaiseTheBudgetAndExtendTheDateAndTheAuditorReadsIt() {
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.uses("Verlengd"));
+        LocalDate later = listed(scheme).last().plusDays(30);
+
+        Draft order = town.carryOut(new ExtendScheme(scheme, 200_000_000, later));
+
+        assertThat(listed(scheme).last()).isEqualTo(later);
+        assertThat(listed(scheme).plan().orElseThrow().terms().budget()).isEqualTo(Amount.of(200_000_000));
+        await().ignoreExceptions().untilAsserted(() -> assertThat(
+                        town.auditor().call(new ShowOrder(order.draftOrder())).notes())
+                .extracting(Note::key)
+                .containsExactly("schemes.extended"));
+    }
+
+    @Test
+    void aNameStandsOnceAndStrangersSeeNoTotalsAndChangeNothing() {
+        Scheme scheme = SchemeDesk.create(town, SchemeDesk.bills("Eenmalig"));
+        assertRefused(() -> SchemeDesk.create(town, SchemeDesk.budget("éénmalig")), "NameTaken");
+
+        ApplicationClient stranger = town.client(town.key("stranger of schemes"));
+        assertThat(stranger.call(new ListSchemes())).isNotEmpty().allMatch(listed -> listed.plan().isEmpty());
+        assertRefused(() -> stranger.call(new PauseScheme(scheme)), "NotAllowed");
+    }
+
+    private ListedScheme listed(Scheme scheme) {
+        return town.officer(0).call(new ListSchemes()).stream()
+                .filter(listed -> listed.scheme().equals(scheme))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertRefused(Runnable operation, String reason) {
+        assertThatThrownBy(operation::run)
+                .isInstanceOfSatisfying(
+                        OperationRejectedException.class, refusal -> assertThat(refusal.reason()).isEqualTo(reason));
+    }
+}
