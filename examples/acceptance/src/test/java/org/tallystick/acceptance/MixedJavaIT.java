@@ -33,7 +33,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.examples.claims.SchoolCosts;
-import org.tallystick.examples.municipality.Casework;
+import org.tallystick.examples.municipality.Offers;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.examples.voucher.Voucher;
 import org.tallystick.model.BlockHeader;
@@ -49,7 +49,7 @@ import org.tallystick.node.cluster.LocalCluster;
  */
 @Timeout(300)
 class MixedJavaIT {
-    private static final String TOWN = Casework.TOWN;
+    private static final String TOWN = "municipality";
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int MIN_ROUNDS = 12;
     private static final int MAX_ROUNDS = 200;
@@ -93,7 +93,7 @@ class MixedJavaIT {
                 .contract(new Voucher())
                 .contract(new SchoolCosts())
                 .contract(new Entitlement())
-                .contract(new Casework())
+                .contract(new Offers())
                 .contract(new Auction())
                 .found();
     }
@@ -115,11 +115,12 @@ class MixedJavaIT {
         List<Call<?>> decision = new ArrayList<>();
         Stream.concat(Stream.of(play.officer, play.shop), play.people.stream())
                 .forEach(player -> decision.add(new MembersContract.AdmitAccount(TOWN, id(player))));
-        for (String role : List.of(Entitlement.ISSUER, Entitlement.PAYER, "controller")) {
+        for (String role : List.of(Entitlement.ISSUER, "controller")) {
             decision.add(new AccessContract.Grant(
                     new AccessContract.Holder(role, id(play.officer), TOWN), AccessContract.Terms.UNLIMITED));
         }
         cluster.decide(decision.toArray(Call<?>[]::new));
+        cluster.decide(play.entitlementSetUp().toArray(Call<?>[]::new));
         DataClass benefits = new DataClass(TOWN, "benefits");
         List<PublicKey> holders = Stream.of(0, 1)
                 .map(node -> cluster.identity(node).nodeKey().publicKey())

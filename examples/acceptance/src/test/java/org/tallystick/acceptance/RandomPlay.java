@@ -17,14 +17,16 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
-import org.tallystick.contracts.entitlement.EntitlementRecords;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Owner;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PaymentId;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Product;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Scheme;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.claims.SchoolCosts;
-import org.tallystick.examples.municipality.Casework;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.examples.voucher.Voucher;
 import org.tallystick.model.AccountId;
@@ -37,7 +39,7 @@ import org.tallystick.node.cluster.LocalCluster;
 final class RandomPlay {
     private static final int PEOPLE = 8;
 
-    private static final Scheme SCHEME = new Scheme(Casework.TOWN + "/sport");
+    private static final Scheme SCHEME = new Scheme("municipality/sport");
     private static final Product PRODUCT = new Product("ball");
 
     final PrivateKey officer;
@@ -73,7 +75,7 @@ final class RandomPlay {
         List<Move> moves = new ArrayList<>(simpleMoves());
         moves.addAll(voucherMoves());
         moves.addAll(entitlementMoves());
-        moves.addAll(caseworkMoves());
+        moves.add(new Move(mostly(officer), describing(SCHEME)));
         Collections.shuffle(moves, new Random(random.nextLong()));
         return moves;
     }
@@ -98,48 +100,50 @@ final class RandomPlay {
                 new Move(shop, new Voucher.Collect(sign(person(), new Voucher.Consent(payment, round, end())))));
     }
 
-    private List<Move> entitlementMoves() {
-        var terms = new EntitlementRecords.Terms(start, end(), Amount.of(1_000_000), Amount.of(9_000), Amount.of(2), 1);
-        var state = random.nextInt(8) == 0 ? EntitlementRecords.State.PAUSED : EntitlementRecords.State.ACTIVE;
-        PrivateKey holder = person();
-        Owner owner = new Owner(SCHEME, id(holder).hash());
-        var purchase = new EntitlementRecords.Purchase(SCHEME, id(shop), PRODUCT, amount(300), true);
-        var consent = new EntitlementRecords.Consent(purchase, 2 * round, end());
-        var pass = new EntitlementRecords.Pass(SCHEME, Optional.empty(), Amount.of(250), 2 * round + 1, end());
-        return List.of(
-                new Move(officer, new EntitlementRecords.SetScheme(SCHEME, terms, state)),
-                new Move(officer, new EntitlementRecords.Admit(SCHEME, id(shop), true, List.of(PRODUCT))),
-                new Move(officer, new EntitlementRecords.Issue(owner, id(holder), amount(10_000))),
-                new Move(shop, new EntitlementRecords.Pay(sign(buyerOf(2 * round), consent))),
-                new Move(
-                        shop,
-                        new EntitlementRecords.Redeem(sign(buyerOf(2 * round + 1), pass), PRODUCT, amount(300), start)),
-                new Move(shop, new EntitlementRecords.Confirm(paymentOf(2 * round - 2))),
-                new Move(shop, new EntitlementRecords.Refund(paymentOf(2 * round - 1), amount(90))),
-                new Move(mostly(officer), new EntitlementRecords.PayOut(SCHEME, id(shop))));
+    /** What the governors decide before the play: a scheme, its shop, and a right for each person, with the officer's letter. */
+    List<Call<?>> entitlementSetUp() {
+        var governors = new AccessContract.Holder(Entitlement.ISSUER, GovernanceContract.ACCOUNT, SCHEME.name());
+        var rules = Entitlement.Rules.money().withPauses(Duration.ZERO, Duration.ZERO);
+        List<Call<?>> calls = new ArrayList<>(List.of(
+                new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
+                new Entitlement.SetScheme(
+                        SCHEME, new Entitlement.Terms(start, end(), Amount.of(1_000_000), Amount.of(9_000), rules)),
+                describing(SCHEME),
+                new Entitlement.SetState(SCHEME, Entitlement.State.ACTIVE),
+                new Entitlement.Admit(SCHEME, id(shop), List.of(PRODUCT))));
+        for (PrivateKey person : people) {
+            calls.add(new Entitlement.Issue(SCHEME, rightOf(person), Quantity.cents(9_000), List.of(id(officer))));
+        }
+        return calls;
     }
 
-    private List<Move> caseworkMoves() {
-        var offer = new Casework.Offer(
-                "Sport",
-                Casework.Form.BUDGET,
-                amount(900),
-                amount(900),
-                4,
-                17,
-                110,
-                130,
-                List.of(Casework.Trade.SPORT));
-        var dossier = new Casework.Dossier(new Casework.Question(Hash.ZERO, "question " + round, ""), scan());
-        var first = new Casework.Credential(0, Optional.empty(), 0);
-        var next = new Casework.Credential(1, Optional.of(id(person())), 0);
+    private List<Move> entitlementMoves() {
+        PrivateKey holder = person();
+        Instant soon = ledger.now().plus(Duration.ofMinutes(10));
+        var key = sign(holder, new Entitlement.Possession(rightOf(holder), Entitlement.Medium.PHONE, -1, soon));
+        var activation = new Entitlement.Instruction(new Entitlement.Activate(key), round, soon);
         return List.of(
-                new Move(mostly(officer), new Casework.Describe(new Scheme("s" + random.nextInt(5)), offer)),
-                new Move(mostly(officer), new Casework.BeginImport()),
-                new Move(
-                        officer,
-                        new Casework.FileDossier(Attachment.of(dossier).about(id(person())), Optional.empty())),
-                new Move(officer, new Casework.SetCredential(id(person()).hash(), first, next)));
+                new Move(person(), new Entitlement.Relay(sign(officer, activation))),
+                new Move(mostly(shop), new Entitlement.Join(SCHEME)),
+                new Move(shop, sale(Entitlement.Mode.RESERVATION, 2 * round, soon)),
+                new Move(shop, sale(Entitlement.Mode.UP_TO, 2 * round + 1, soon)),
+                new Move(shop, new Entitlement.Cancel(paymentOf(2 * round - 2))),
+                new Move(shop, new Entitlement.Refund(paymentOf(2 * round - 1), Quantity.cents(random.nextInt(90)))));
+    }
+
+    private Call<?> sale(Entitlement.Mode mode, long number, Instant validUntil) {
+        Quantity amount = Quantity.cents(random.nextInt(300));
+        var pass = new Entitlement.Pass(mode, Optional.of(id(shop)), PRODUCT, amount, number, validUntil);
+        return Entitlement.Pay.of(sign(buyerOf(number), pass));
+    }
+
+    private static AccountId rightOf(PrivateKey person) {
+        return new AccountId(Sha256.hash(id(person).hash().toBytes()));
+    }
+
+    private static Call<?> describing(Scheme scheme) {
+        Quantity amount = Quantity.cents(900);
+        return new Offers.Describe(scheme, new Offer("Sport", Offer.Form.BUDGET, amount, amount, 4, 17, 110, 130, List.of(Trade.SPORT)));
     }
 
     private <T extends Statement> Signed<T> sign(PrivateKey signer, T statement) {
@@ -150,7 +154,6 @@ final class RandomPlay {
         return people.get(random.nextInt(PEOPLE));
     }
 
-    /** Some people only pay and the others only redeem, so the pause after a payment cannot block every reservation. */
     private PrivateKey buyerOf(long paymentNumber) {
         return people.get((int) (paymentNumber % PEOPLE));
     }

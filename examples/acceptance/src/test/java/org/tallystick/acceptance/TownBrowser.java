@@ -86,7 +86,8 @@ abstract class TownBrowser extends InBrowser {
 
     /** The third officer approves the latest order that waits, without a browser. Returns when it has ended. */
     Summary approveLatest() {
-        LISTORDERS
+        ListOrders open = new ListOrders(Optional.of(true), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        return town.officer(2).approve(town.officer(2).call(open).orders().get(0).order());
     }
 
     String text(String both) {

@@ -48,6 +48,8 @@ import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.Change;
@@ -59,25 +61,33 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.entitlement.Entitlement;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Admit;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Booking;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Confirm;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Consent;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Due;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Issue;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Join;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Owner;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Pay;
-import org.tallystick.contracts.entitlement.EntitlementRecords.PaymentId;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Product;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Purchase;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Refund;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Scheme;
-import org.tallystick.contracts.entitlement.EntitlementRecords.SetScheme;
-import org.tallystick.contracts.entitlement.EntitlementRecords.ShopOf;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Spendable;
-import org.tallystick.contracts.entitlement.EntitlementRecords.State;
-import org.tallystick.contracts.entitlement.EntitlementRecords.Terms;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
+import org.tallystick.contracts.entitlement.PaymentRecords.Due;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
+import org.tallystick.contracts.entitlement.RightRecords.Issue;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
+import org.tallystick.contracts.entitlement.SchemeRecords.Spendable;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
@@ -412,23 +422,34 @@ class GovernedLedgerIT {
 
     /** Starts a scheme in which a shop holds a reservation. */
     private PaymentId reserve(AccountClient shop) {
-        Ledger ledger = cluster.node(0);
-        AccountClient town = newAccount(0);
+        AccountId right = new AccountId(Hash.ZERO);
+        PrivateKey letter = newKey();
         PrivateKey phone = newKey();
-        AccountId card = AccountCodec.idOf(phone.publicKey());
+        Instant now = cluster.node(0).now().truncatedTo(ChronoUnit.SECONDS);
+        Instant soon = now.plus(Duration.ofMinutes(10));
         Amount all = Amount.of(30_000);
-        cluster.decide(grant(Entitlement.ISSUER, town, "delft"));
-        Instant end = ledger.head().timestamp().plus(Duration.ofDays(365));
-        call(town, new SetScheme(SCHEME, new Terms(Instant.EPOCH, end, all, all, Amount.of(2), 1), State.ACTIVE));
-        call(town, new Admit(SCHEME, shop.id(), true, List.of()));
-        call(town, new Issue(new Owner(SCHEME, Hash.ZERO), card, all));
-        Consent consent =
-                new Consent(new Purchase(SCHEME, shop.id(), new Product("bicycle"), Amount.of(9_000), true), 1, end);
-        assertThat(call(
-                        shop,
-                        new Pay(ledger.state().codec(Consent.class).sign(ledger.chainId(), consent, card, phone))))
-                .isEqualTo(Booking.RESERVED);
-        return new PaymentId(card, 1);
+        var governors = new AccessContract.Holder(Entitlement.ISSUER, GovernanceContract.ACCOUNT, "delft");
+        cluster.decide(
+                new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
+                new SetScheme(
+                        SCHEME, new Terms(Instant.EPOCH, now.plus(Duration.ofDays(365)), all, all, Rules.money())),
+                new SetState(SCHEME, State.ACTIVE),
+                new Admit(SCHEME, shop.id(), List.of()),
+                new Issue(SCHEME, right, Quantity.cents(30_000), List.of(AccountCodec.idOf(letter.publicKey()))));
+        Activate activate = new Activate(sign(phone, new Possession(right, Medium.PHONE, 0, soon)));
+        call(shop, new Relay(sign(letter, new Instruction(activate, 0, soon))));
+        Pass pass = new Pass(
+                Mode.RESERVATION, Optional.of(shop.id()), new Product("bicycle"), Quantity.cents(9_000), 1, soon);
+        Pay pay = Pay.of(sign(phone, pass));
+        assertThat(call(shop, pay)).isEqualTo(Booking.RESERVED);
+        return pay.id();
+    }
+
+    private <T extends Statement> Signed<T> sign(PrivateKey key, T statement) {
+        Ledger ledger = cluster.node(0);
+        return ledger.state()
+                .codec(statement.getClass())
+                .sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
     }
 
     @Test
@@ -439,9 +460,10 @@ class GovernedLedgerIT {
         AccountClient ofDelft = newAccount(0);
         AccountClient ofLeiden = newAccount(1);
         PaymentId payment = reserve(shop);
-        call(shop, new Confirm(payment));
         cluster.decide(
-                grant(AccessContract.STOPPER, ofDelft, "delft"), grant(AccessContract.STOPPER, ofLeiden, "leiden"));
+                new Confirm(payment),
+                grant(AccessContract.STOPPER, ofDelft, "delft"),
+                grant(AccessContract.STOPPER, ofLeiden, "leiden"));
 
         Instant tomorrow = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
         var halt = new AccessContract.Halt("", "leak", tomorrow);
@@ -452,15 +474,15 @@ class GovernedLedgerIT {
                 .get()
                 .resultOrThrow();
 
-        Call<Void> leave = new Join(SCHEME, false, List.of());
+        Call<Void> leave = new Leave(SCHEME);
         assertThatExceptionOfType(RevertedException.class)
                 .isThrownBy(() -> call(shop, leave))
                 .satisfies(e -> assertThat(e.reason()).contains(new AccessContract.Stopped("leak", tomorrow)));
-        call(shop, new Refund(payment, Amount.of(1_000)));
+        call(shop, new Refund(payment, Quantity.cents(1_000)));
         var spendable = new Spendable(SCHEME, tomorrow);
         var verified = (VerificationResult.Verified) LightClient.of(ledger.genesis(), new BftEngine()::finalityVerifier)
                 .verify(cluster.node(1).prove(spendable).get().resultOrThrow());
-        assertThat(verified.answer(new Entitlement(), spendable)).isEqualTo(Amount.of(22_000));
+        assertThat(verified.answer(new Entitlement(), spendable).cents()).isEqualTo(Amount.of(22_000));
         ofDelft.call(new AccessContract.Resume(new AccessContract.Veto("entitlement", "delft")))
                 .get()
                 .resultOrThrow();
@@ -488,7 +510,10 @@ class GovernedLedgerIT {
                         log.stream().anyMatch(result -> result.receiptOrThrow().succeeded()));
         keepers.forEach(Keeper::close);
         assertThat(log).allMatch(result -> result.call().equals(new Confirm(payment)));
-        assertThat(cluster.node(0).query(new ShopOf(SCHEME, shop.id())).get().earned())
+        assertThat(cluster.node(0)
+                        .query(new BalanceOf(new Payee(SCHEME, shop.id())))
+                        .get()
+                        .owed())
                 .isEqualTo(Amount.of(9_000));
     }
 }

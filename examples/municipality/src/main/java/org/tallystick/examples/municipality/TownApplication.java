@@ -27,9 +27,9 @@ public final class TownApplication extends Application {
     /** Asks what every page shows of the town. */
     public record AboutTown() implements Operation.Read<TownFacts> {}
 
-    /** The public part of the {@link TownSettings}, and whether this is the town's node or the auditor's. */
+    /** The public part of the {@link TownSettings}, whether this is the town's node or the auditor's, and its last block. */
     public record TownFacts(
-            String name, String address, String help, String objections, String publicUrl, boolean isOperator) {}
+            String name, String address, String help, String objections, String publicUrl, boolean isOperator, long height) {}
 
     /** For the service loader. */
     public TownApplication() {}
@@ -95,6 +95,7 @@ public final class TownApplication extends Application {
                 settings.help(),
                 settings.objections(),
                 settings.publicUrl().toString(),
-                town.isOperator());
+                town.isOperator(),
+ town.kit().ledger().head().height());
     }
 }

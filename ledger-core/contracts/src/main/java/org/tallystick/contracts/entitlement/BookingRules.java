@@ -46,7 +46,9 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
     private static final int MAX_DUE = 100;
 
     boolean isLimited(CallContext context, Scheme scheme, Product product) {
-        return tables.limits().get(context, new Sold(scheme, product, Optional.empty())).isPresent();
+        return tables.limits()
+                .get(context, new Sold(scheme, product, Optional.empty()))
+                .isPresent();
     }
 
     /** Books a payment whose consent the caller has checked, and returns its booking. */
@@ -62,7 +64,8 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         boolean isPaid = booking == Booking.PAID;
         BudgetChange change = isPaid ? BudgetChange.pay(sale.amount()) : BudgetChange.reserve(sale.amount());
         tables.changeBudget(context, sale.right(), change);
-        return put(context, id, sale, booking);
+        put(context, id, sale, booking);
+        return booking;
     }
 
     private Amount countSold(CallContext context, Sold key, Amount cents) {
@@ -71,8 +74,8 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         return sold;
     }
 
-    /** Gives a payment whose amount is reserved its next booking, and returns that. */
-    Booking move(CallContext context, PaymentId id, Sale sale, Booking next) throws ContractRevert {
+    /** Gives a payment whose amount is reserved its next booking. */
+    void move(CallContext context, PaymentId id, Sale sale, Booking next) throws ContractRevert {
         if (sale.due().isPresent()) {
             tables.deadlines().remove(context, new Deadline(sale.due().get(), id));
         }
@@ -82,10 +85,10 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
             tables.changeBudget(context, sale.right(), BudgetChange.cancelReserved(sale.amount()));
             tables.giveBack(context, id, sale, sale.amount());
         }
-        return put(context, id, sale, next);
+        put(context, id, sale, next);
     }
 
-    private Booking put(CallContext context, PaymentId id, Sale sale, Booking booking) throws ContractRevert {
+    private void put(CallContext context, PaymentId id, Sale sale, Booking booking) throws ContractRevert {
         tables.payments().put(context, id, new Payment(sale, booking, Amount.ZERO, Amount.ZERO));
         Quantity amount = tables.plan(context, sale.scheme()).terms().rules().quantity(sale.amount());
         context.emit(new Booked(id, sale.payee(), amount, sale.basis(), booking));
@@ -95,10 +98,9 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
             Balance balance = tables.balance(context, sale.earner());
             refunds.cover(context, sale.earner(), balance.with(balance.owed().plus(sale.amount()), balance.debt()));
         }
-        return booking;
     }
 
-    Booking confirm(Confirm call, CallContext context) throws ContractRevert {
+    void confirm(Confirm call, CallContext context) throws ContractRevert {
         Payment payment = tables.payment(context, call.payment());
         Sale sale = payment.sale();
         boolean isHeld = payment.booking() == Booking.HELD;
@@ -109,7 +111,7 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
             authority.issuer(context, sale.scheme().name(), sale.amount());
         }
         boolean awaitsDelivery = isHeld && sale.due().isPresent();
-        return moveIfTakingPart(context, call.payment(), sale, awaitsDelivery ? Booking.RESERVED : Booking.PAID);
+        moveIfTakingPart(context, call.payment(), sale, awaitsDelivery ? Booking.RESERVED : Booking.PAID);
     }
 
     /** The holder, whose signature the caller has checked, has the goods. */
@@ -119,10 +121,10 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         moveIfTakingPart(context, id, payment.sale(), Booking.PAID);
     }
 
-    private Booking moveIfTakingPart(CallContext context, PaymentId id, Sale sale, Booking next) throws ContractRevert {
+    private void moveIfTakingPart(CallContext context, PaymentId id, Sale sale, Booking next) throws ContractRevert {
         Payee shop = sale.earner();
         boolean takesPart = tables.admission(context, shop).takesPart() && !tables.isSuspended(context, shop);
-        return move(context, id, sale, takesPart ? next : Booking.CANCELLED);
+        move(context, id, sale, takesPart ? next : Booking.CANCELLED);
     }
 
     void cancel(Cancel call, CallContext context) throws ContractRevert {
@@ -162,12 +164,14 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
     List<Chore> due(Due query, StateReader state) {
         Instant now = running(state, query.now());
         List<Chore> chores = new ArrayList<>();
-        for (StateMap.Entry<Deadline, Boolean> deadline : tables.deadlines().entries(state).first(MAX_DUE)) {
+        for (StateMap.Entry<Deadline, Boolean> deadline :
+                tables.deadlines().entries(state).first(MAX_DUE)) {
             if (!now.isBefore(deadline.key().at())) {
                 chores.add(new Confirm(deadline.key().payment()));
             }
         }
-        for (StateMap.Entry<Payee, Boolean> payee : tables.offsets().entries(state).first(MAX_DUE)) {
+        for (StateMap.Entry<Payee, Boolean> payee :
+                tables.offsets().entries(state).first(MAX_DUE)) {
             chores.add(new Offset(payee.key()));
         }
         return chores;

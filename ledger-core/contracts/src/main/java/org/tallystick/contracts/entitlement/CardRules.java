@@ -54,7 +54,8 @@ record CardRules(EntitlementTables tables, Authority authority) {
         AccountId right = call.key().statement().right();
         Amount cents = setAside(context, right, call.value());
         require(!call.pinKey().equals(call.key().signer()), new WrongMedium());
-        Amount daily = spendableCents(tables.plan(context, tables.right(context, right).scheme()), call.daily());
+        Amount daily =
+                spendableCents(tables.plan(context, tables.right(context, right).scheme()), call.daily());
         Pin pin = new Pin(call.pinKey(), daily, context.today(), Amount.ZERO);
         add(context, call.key(), Medium.CARD, orderOf(context), Optional.of(pin));
         load(context, call.key().signer(), cents, call.value());
@@ -81,7 +82,8 @@ record CardRules(EntitlementTables tables, Authority authority) {
 
     private void load(CallContext context, AccountId account, Amount cents, Quantity amount) throws ContractRevert {
         Card card = tables.card(context, account);
-        tables.putCard(context, account, card.with(CardState.ACTIVE, card.holds().plus(cents)));
+        tables.putCard(
+                context, account, card.with(CardState.ACTIVE, card.holds().plus(cents)));
         context.emit(new PutOnPaper(card.right(), account, card.medium(), amount));
     }
 
@@ -98,7 +100,11 @@ record CardRules(EntitlementTables tables, Authority authority) {
     /** Hands an unused letter over to a phone. The caller has checked the signature of the letter's key. */
     void activate(CallContext context, AccountId letterKey, Signed<Possession> phone) throws ContractRevert {
         AccountId right = phone.statement().right();
-        Parent parent = parentWith(context, right, letter -> letter.key().equals(letterKey) && letter.phone().isEmpty())
+        Parent parent = parentWith(
+                        context,
+                        right,
+                        letter ->
+                                letter.key().equals(letterKey) && letter.phone().isEmpty())
                 .orElseThrow(() -> new ContractRevert(new WrongLetter()));
         handOver(context, new LetterId(right, parent), phone);
         context.emit(new Activated(tables.right(context, right).scheme(), right, parent, phone.signer()));
@@ -127,7 +133,10 @@ record CardRules(EntitlementTables tables, Authority authority) {
     /** The parent of a right whose letter fits. */
     Optional<Parent> parentWith(StateReader state, AccountId right, Predicate<Letter> fits) {
         for (Parent parent : List.of(Parent.FIRST, Parent.SECOND)) {
-            if (tables.letters().get(state, new LetterId(right, parent)).filter(fits).isPresent()) {
+            if (tables.letters()
+                    .get(state, new LetterId(right, parent))
+                    .filter(fits)
+                    .isPresent()) {
                 return Optional.of(parent);
             }
         }

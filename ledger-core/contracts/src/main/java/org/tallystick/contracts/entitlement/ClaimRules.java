@@ -52,7 +52,8 @@ record ClaimRules(EntitlementTables tables, Authority authority, BookingRules bo
         Optional<PaymentId> earlier = tables.bills().get(context, bill);
         if (earlier.isPresent()) {
             Payment payment = tables.payment(context, earlier.get());
-            throw new ContractRevert(new AlreadyBooked(payment.booking(), payment.sale().at()));
+            throw new ContractRevert(
+                    new AlreadyBooked(payment.booking(), payment.sale().at()));
         }
         Right right = tables.right(context, bill.right()).withNextClaim();
         Plan plan = tables.plan(context, right.scheme());

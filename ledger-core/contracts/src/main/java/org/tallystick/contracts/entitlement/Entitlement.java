@@ -119,7 +119,7 @@ public final class Entitlement extends HolderRecords {
     private void registerPayments(TillRules till, BookingRules bookings, ClaimRules claims) {
         call(Pay.class, till::pay);
         query(ScanOf.class, till::scan);
-        call(Confirm.class, bookings::confirm);
+        act(Confirm.class, bookings::confirm);
         act(Cancel.class, bookings::cancel);
         query(Due.class, bookings::due);
         act(ApproveClaim.class, claims::approve);

@@ -163,10 +163,14 @@ record EntitlementTables(
         plans.put(context, right.scheme(), new Plan(plan.state(), plan.terms(), plan.end(), totals, plan.writtenOff()));
         if (change.paid() > 0 || change.refunded() > 0) {
             SchemeDay today = new SchemeDay(right.scheme(), context.today());
-            days.update(context, today, Turnover.NONE, before -> new Turnover(
-                    before.payments() + (change.paid() > 0 ? 1 : 0),
-                    before.paid().plus(Amount.of(change.paid())),
-                    before.refunded().plus(Amount.of(change.refunded()))));
+            days.update(
+                    context,
+                    today,
+                    Turnover.NONE,
+                    before -> new Turnover(
+                            before.payments() + (change.paid() > 0 ? 1 : 0),
+                            before.paid().plus(Amount.of(change.paid())),
+                            before.refunded().plus(Amount.of(change.refunded()))));
         }
     }
 
@@ -176,7 +180,10 @@ record EntitlementTables(
         cards.put(context, account, card);
         if (!before.equals(card.holds())) {
             Right right = right(context, card.right());
-            rights.put(context, card.right(), right.withOnPaper(right.onPaper().minus(before).plus(card.holds())));
+            rights.put(
+                    context,
+                    card.right(),
+                    right.withOnPaper(right.onPaper().minus(before).plus(card.holds())));
         }
     }
 
@@ -185,7 +192,10 @@ record EntitlementTables(
         if (sale.basis() == Basis.CARD_AND_PIN) {
             Card card = card(context, id.source());
             if (card.isActive()) {
-                putCard(context, id.source(), card.with(CardState.ACTIVE, card.holds().plus(cents)));
+                putCard(
+                        context,
+                        id.source(),
+                        card.with(CardState.ACTIVE, card.holds().plus(cents)));
             }
         }
         if (sale.limited()) {

@@ -126,7 +126,11 @@ public abstract class PaymentRecords extends RightRecords {
      * @param refunded what the payee has given back, or must
      * @param uncovered the part of that for which the holder still waits: the counter-claim
      */
-    public record Payment(Sale sale, Booking booking, @Unit(CENTS) Amount refunded, @Unit(CENTS) Amount uncovered) {}
+    public record Payment(
+            Sale sale,
+            Booking booking,
+            @Unit(CENTS) Amount refunded,
+            @Unit(CENTS) Amount uncovered) {}
 
     /** The key of a reservation, in the order in which they become due. */
     public record Deadline(Instant at, PaymentId payment) {}
@@ -139,7 +143,7 @@ public abstract class PaymentRecords extends RightRecords {
     public record Bill(AccountId right, Hash request) {}
 
     /** A call that any account may make once it is due. */
-    public sealed interface Chore permits Confirm, PayoutRecords.Offset {}
+    public sealed interface Chore extends Call<Void> permits Confirm, PayoutRecords.Offset {}
 
     /**
      * A shop books a sale. Sent again, it reverts with {@link AlreadyBooked}.
@@ -148,7 +152,11 @@ public abstract class PaymentRecords extends RightRecords {
      * @param soldAt only with {@link Mode#UP_TO}: the time of a sale that was made offline or on paper
      */
     public record Pay(
-            Signed<Pass> pass, Optional<Signed<PinCheck>> pin, Product product, Quantity amount, Optional<Instant> soldAt)
+            Signed<Pass> pass,
+            Optional<Signed<PinCheck>> pin,
+            Product product,
+            Quantity amount,
+            Optional<Instant> soldAt)
             implements Call<Booking> {
         /** The sale that a phone's or coupon's pass describes, now. */
         public static Pay of(Signed<Pass> pass) {
@@ -166,7 +174,7 @@ public abstract class PaymentRecords extends RightRecords {
      * A clerk or issuer releases a held payment, or an issuer confirms a reservation. After 14 days any account confirms a
      * reservation. A payment to a shop that is suspended or no longer takes part is cancelled instead.
      */
-    public record Confirm(PaymentId payment) implements Call<Booking>, Chore {}
+    public record Confirm(PaymentId payment) implements Call<Void>, Chore {}
 
     /** The shop or an issuer cancels what is not paid yet; a clerk only a held payment or a claim. */
     public record Cancel(PaymentId payment) implements Call<Void> {}

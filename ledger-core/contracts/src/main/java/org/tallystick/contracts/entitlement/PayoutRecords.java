@@ -107,7 +107,8 @@ public abstract class PayoutRecords extends PaymentRecords {
     public record PayOut(PayoutId payout, @Unit(CENTS) Amount amount, Hash bankAccount) implements Call<Void> {}
 
     /** A payer of the whole town closes the open period, unless its payouts sum to more than was approved. */
-    public record ClosePeriod(Town town, long period, @Unit(CENTS) Amount total) implements Call<Void> {}
+    public record ClosePeriod(
+            Town town, long period, @Unit(CENTS) Amount total) implements Call<Void> {}
 
     /** A clerk notes that the bank has debited a payout of a closed period. It makes nothing owed. */
     public record NoteDebit(PayoutId payout, Hash entry) implements Call<Void> {}
@@ -128,14 +129,18 @@ public abstract class PayoutRecords extends PaymentRecords {
     public record PayoutOf(PayoutId payout) implements Query<Optional<Payout>> {}
 
     /** A payee gives something back. {@code uncovered} is the part that has become a counter-claim. */
-    public record Refunded(PaymentId payment, AccountId payee, Quantity amount, @Unit(CENTS) Amount uncovered)
-            implements Event {}
+    public record Refunded(
+            PaymentId payment,
+            AccountId payee,
+            Quantity amount,
+            @Unit(CENTS) Amount uncovered) implements Event {}
 
     /** A holder has got part of a counter-claim from the payee. */
     public record Credited(PaymentId payment, @Unit(CENTS) Amount amount) implements Event {}
 
     /** A holder has got part of a counter-claim from the budget. */
-    public record WrittenOff(PaymentId payment, Payee payee, @Unit(CENTS) Amount amount) implements Event {}
+    public record WrittenOff(
+            PaymentId payment, Payee payee, @Unit(CENTS) Amount amount) implements Event {}
 
     /** A payee has transferred money back. */
     public record Repaid(Payee payee, @Unit(CENTS) Amount amount, Hash entry) implements Event {}
@@ -144,7 +149,11 @@ public abstract class PayoutRecords extends PaymentRecords {
     public record PaidOut(PayoutId id, Payout payout) implements Event {}
 
     /** The payouts of a period can go to the bank. */
-    public record PeriodClosed(Town town, long period, long payouts, @Unit(CENTS) Amount total) implements Event {}
+    public record PeriodClosed(
+            Town town,
+            long period,
+            long payouts,
+            @Unit(CENTS) Amount total) implements Event {}
 
     /** The refund, repayment, write-off or payout is nothing, or more than is open. */
     public record NotOpen(@Unit(CENTS) Amount open) implements Reason {}

@@ -55,14 +55,27 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
             throw new ContractRevert(new WrongSettlement(earlier.get().settlement()));
         }
         require(!tables.isSuspended(context, payee), new Suspended());
-        require(tables.rights().get(context, payee.account()).filter(Right::blocked).isEmpty(), new Blocked());
+        require(
+                tables.rights()
+                        .get(context, payee.account())
+                        .filter(Right::blocked)
+                        .isEmpty(),
+                new Blocked());
         Balance old = tables.balance(context, payee);
         requirePartOf(cents, old.payable());
 
-        tables.periods().update(context, open, Period.NEW,
-                period -> new Period(period.payouts() + 1, period.total().plus(cents), Optional.empty()));
+        tables.periods()
+                .update(
+                        context,
+                        open,
+                        Period.NEW,
+                        period ->
+                                new Period(period.payouts() + 1, period.total().plus(cents), Optional.empty()));
         put(context, id, new Payout(cents, call.bankAccount(), orderOf(context), Settlement.ORDERED, Optional.empty()));
-        refunds.cover(context, payee, new Balance(old.owed().minus(cents), old.debt(), old.paidOut().plus(cents), old.repaid()));
+        refunds.cover(
+                context,
+                payee,
+                new Balance(old.owed().minus(cents), old.debt(), old.paidOut().plus(cents), old.repaid()));
     }
 
     /** The total is a ceiling, so that one payout that has reverted does not hold up all others. */
@@ -71,7 +84,8 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
         PeriodId id = requireOpen(context, call.town(), call.period());
         Period period = tables.periods().get(context, id).orElseThrow(() -> new ContractRevert(new NoPayout()));
         requireAtMost(period.total(), call.total(), new AboveTotal(period.total()));
-        tables.periods().put(context, id, new Period(period.payouts(), period.total(), Optional.of(context.timestamp())));
+        tables.periods()
+                .put(context, id, new Period(period.payouts(), period.total(), Optional.of(context.timestamp())));
         context.emit(new PeriodClosed(call.town(), call.period(), period.payouts(), period.total()));
     }
 
@@ -98,7 +112,11 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
         put(context, id, new Payout(cents, payout.bankAccount(), payout.order(), next, Optional.of(entry)));
         if (next != Settlement.DEBITED) {
             Balance old = tables.balance(context, payee);
-            refunds.cover(context, payee, new Balance(old.owed().plus(cents), old.debt(), old.paidOut().minus(cents), old.repaid()));
+            refunds.cover(
+                    context,
+                    payee,
+                    new Balance(
+                            old.owed().plus(cents), old.debt(), old.paidOut().minus(cents), old.repaid()));
         }
     }
 
@@ -110,7 +128,14 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
         Balance old = tables.balance(context, payee);
         requirePartOf(cents, old.repayable());
         context.emit(new Repaid(payee, cents, call.entry()));
-        refunds.cover(context, payee, new Balance(old.owed().plus(cents), old.debt(), old.paidOut(), old.repaid().plus(cents)));
+        refunds.cover(
+                context,
+                payee,
+                new Balance(
+                        old.owed().plus(cents),
+                        old.debt(),
+                        old.paidOut(),
+                        old.repaid().plus(cents)));
     }
 
     private void useEntry(CallContext context, Payee payee, Hash entry) throws ContractRevert {

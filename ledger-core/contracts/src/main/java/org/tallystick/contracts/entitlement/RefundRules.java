@@ -53,12 +53,20 @@ record RefundRules(EntitlementTables tables, Authority authority) {
         Balance balance = tables.balance(context, payee);
         Amount covered = lesser(cents, balance.payable());
         Amount uncovered = cents.minus(covered);
-        putRefunds(context, call.payment(), sale, payment.refunded().plus(cents), payment.uncovered().plus(uncovered));
+        putRefunds(
+                context,
+                call.payment(),
+                sale,
+                payment.refunded().plus(cents),
+                payment.uncovered().plus(uncovered));
         if (!covered.isZero()) {
             credit(context, call.payment(), sale, covered);
         }
         context.emit(new Refunded(call.payment(), sale.payee(), call.amount(), uncovered));
-        cover(context, payee, balance.with(balance.owed().minus(covered), balance.debt().plus(uncovered)));
+        cover(
+                context,
+                payee,
+                balance.with(balance.owed().minus(covered), balance.debt().plus(uncovered)));
     }
 
     void offset(Offset call, CallContext context) throws ContractRevert {
@@ -76,18 +84,31 @@ record RefundRules(EntitlementTables tables, Authority authority) {
         requirePartOf(cents, lesser(payment.uncovered(), balance.repayable()));
         Plan plan = tables.plan(context, sale.scheme());
         requireAtMost(cents, plan.room(), new OverBudget(plan.room()));
-        Plan poorer = new Plan(plan.state(), plan.terms(), plan.end(), plan.totals(), plan.writtenOff().plus(cents));
+        Plan poorer = new Plan(
+                plan.state(),
+                plan.terms(),
+                plan.end(),
+                plan.totals(),
+                plan.writtenOff().plus(cents));
         tables.plans().put(context, sale.scheme(), poorer);
         creditCounterClaim(context, call.payment(), payment, cents);
         context.emit(new WrittenOff(call.payment(), sale.earner(), cents));
-        cover(context, sale.earner(), balance.with(balance.owed(), balance.debt().minus(cents)));
+        cover(
+                context,
+                sale.earner(),
+                balance.with(balance.owed(), balance.debt().minus(cents)));
     }
 
     /** Writes a payee's new balance, after its earnings have covered some counter-claims. Every balance is written here. */
     void cover(CallContext context, Payee payee, Balance changed) throws ContractRevert {
         Balance balance = changed;
         for (int i = 0; i < MAX_COVERED && canCover(balance); i++) {
-            PaymentId id = tables.counterClaims().entries(context).under(payee).first(1).get(0).value();
+            PaymentId id = tables.counterClaims()
+                    .entries(context)
+                    .under(payee)
+                    .first(1)
+                    .get(0)
+                    .value();
             Payment payment = tables.payment(context, id);
             Amount cents = lesser(payment.uncovered(), balance.owed());
             creditCounterClaim(context, id, payment, cents);

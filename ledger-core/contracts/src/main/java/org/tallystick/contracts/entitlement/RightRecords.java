@@ -118,7 +118,11 @@ public abstract class RightRecords extends SchemeRecords {
      * @param day the last day on which it paid, or that of its issue
      * @param spent what it paid on that day
      */
-    public record Pin(AccountId key, @Unit(CENTS) Amount daily, LocalDate day, @Unit(CENTS) Amount spent) {
+    public record Pin(
+            AccountId key,
+            @Unit(CENTS) Amount daily,
+            LocalDate day,
+            @Unit(CENTS) Amount spent) {
         /** What the card has paid on the present day. */
         public Amount spentOn(LocalDate today) {
             return day.equals(today) ? spent : Amount.ZERO;
@@ -133,7 +137,12 @@ public abstract class RightRecords extends SchemeRecords {
      * @param pin only for the medium {@link Medium#CARD}
      */
     public record Card(
-            AccountId right, Medium medium, Hash order, CardState state, @Unit(CENTS) Amount holds, Optional<Pin> pin) {
+            AccountId right,
+            Medium medium,
+            Hash order,
+            CardState state,
+            @Unit(CENTS) Amount holds,
+            Optional<Pin> pin) {
         /** Whether it can pay. */
         public boolean isActive() {
             return state == CardState.ACTIVE;
@@ -173,8 +182,11 @@ public abstract class RightRecords extends SchemeRecords {
      *
      * @param letters the keys of the first and the second parent's letter; none for a person without a phone
      */
-    public record Issue(Scheme scheme, AccountId right, Quantity amount, @MaxItems(2) List<AccountId> letters)
-            implements Call<Void> {}
+    public record Issue(
+            Scheme scheme,
+            AccountId right,
+            Quantity amount,
+            @MaxItems(2) List<AccountId> letters) implements Call<Void> {}
 
     /** An issuer raises or lowers a grant, never below what is spent, reserved or on paper. */
     public record Correct(AccountId right, Quantity granted, Ground ground) implements Call<Void> {}

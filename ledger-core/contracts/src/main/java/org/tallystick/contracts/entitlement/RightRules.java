@@ -54,7 +54,8 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         grant(context, call.right(), cents, Ground.DECISION);
         for (int i = 0; i < call.letters().size(); i++) {
             Parent parent = i == 0 ? Parent.FIRST : Parent.SECOND;
-            putLetter(context, new LetterId(call.right(), parent), call.letters().get(i));
+            putLetter(
+                    context, new LetterId(call.right(), parent), call.letters().get(i));
         }
     }
 
@@ -73,7 +74,10 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Rules rules = plan.terms().rules();
         Amount before = right.budget().granted();
         requireIssuing(context, plan);
-        requireAtMost(after, plan.terms().each(), new AboveMaximum(rules.quantity(plan.terms().each())));
+        requireAtMost(
+                after,
+                plan.terms().each(),
+                new AboveMaximum(rules.quantity(plan.terms().each())));
         requireAtMost(remaining(after, before), plan.room(), new OverBudget(plan.room()));
         tables.changeBudget(context, id, BudgetChange.grant(before, after));
         context.emit(new Granted(right.scheme(), id, rules.quantity(before), rules.quantity(after), ground));
@@ -113,13 +117,15 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
 
     /** Refuses the key of a letter that counts: it would activate a second time. */
     private void putLetter(CallContext context, LetterId id, AccountId key) throws ContractRevert {
-        Optional<Parent> holder = cards.parentWith(context, id.right(), letter -> letter.key().equals(key));
+        Optional<Parent> holder =
+                cards.parentWith(context, id.right(), letter -> letter.key().equals(key));
         require(holder.isEmpty(), new WrongLetter());
         tables.letters().put(context, id, new Letter(key, orderOf(context), Optional.empty(), Optional.empty()));
     }
 
     void revokeLetter(RevokeLetter call, CallContext context) throws ContractRevert {
-        authority.clerkOrIssuer(context, tables.right(context, call.right()).scheme().name(), Amount.ZERO);
+        authority.clerkOrIssuer(
+                context, tables.right(context, call.right()).scheme().name(), Amount.ZERO);
         LetterId id = new LetterId(call.right(), call.parent());
         Optional<Letter> letter = tables.letters().get(context, id);
         if (letter.isPresent()) {

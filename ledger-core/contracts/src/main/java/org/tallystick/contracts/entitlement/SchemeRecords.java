@@ -35,7 +35,9 @@ public abstract class SchemeRecords extends RecordContract {
     }
 
     /** An amount as a holder sees it. The state keeps what it is worth in cents. */
-    public record Quantity(Measure measure, @Unit("measure: MONEY=EUR/100, USES=uses") Amount units) {
+    public record Quantity(
+            Measure measure,
+            @Unit("measure: MONEY=EUR/100, USES=uses") Amount units) {
         /** An amount of money, at least 0. */
         public static Quantity cents(long cents) {
             return new Quantity(Measure.MONEY, Amount.of(cents));
@@ -137,7 +139,11 @@ public abstract class SchemeRecords extends RecordContract {
      * @param each what one right can be worth
      */
     public record Terms(
-            Instant from, Instant until, @Unit(CENTS) Amount budget, @Unit(CENTS) Amount each, Rules rules) {}
+            Instant from,
+            Instant until,
+            @Unit(CENTS) Amount budget,
+            @Unit(CENTS) Amount each,
+            Rules rules) {}
 
     /** The states of a scheme. */
     public enum State {
@@ -176,7 +182,12 @@ public abstract class SchemeRecords extends RecordContract {
      * @param totals the sums over its rights
      * @param writtenOff the counter-claims that its budget has borne
      */
-    public record Plan(State state, Terms terms, Instant end, Budget totals, @Unit(CENTS) Amount writtenOff) {
+    public record Plan(
+            State state,
+            Terms terms,
+            Instant end,
+            Budget totals,
+            @Unit(CENTS) Amount writtenOff) {
         /** What the budget still allows. */
         public Amount room() {
             return terms.budget().minus(totals.granted()).minus(writtenOff);
@@ -187,12 +198,16 @@ public abstract class SchemeRecords extends RecordContract {
     public record SchemeDay(Scheme scheme, LocalDate day) {}
 
     /** The payments that became final on a day, and what holders got back on it. */
-    public record Turnover(long payments, @Unit(CENTS) Amount paid, @Unit(CENTS) Amount refunded) {
+    public record Turnover(
+            long payments,
+            @Unit(CENTS) Amount paid,
+            @Unit(CENTS) Amount refunded) {
         static final Turnover NONE = new Turnover(0, Amount.ZERO, Amount.ZERO);
     }
 
     /** For how much people can buy a product, together and each. */
-    public record Limits(@Unit(CENTS) Amount all, @Unit(CENTS) Amount each) {}
+    public record Limits(
+            @Unit(CENTS) Amount all, @Unit(CENTS) Amount each) {}
 
     /** The key of a product's sales: to one right, or without a right to all. */
     public record Sold(Scheme scheme, Product product, Optional<AccountId> right) {}
@@ -226,7 +241,8 @@ public abstract class SchemeRecords extends RecordContract {
      *
      * @param products those that it may sell; empty for all
      */
-    public record Admission(Wish wish, boolean admitted, @MaxItems(16) List<Product> products) {
+    public record Admission(
+            Wish wish, boolean admitted, @MaxItems(16) List<Product> products) {
         static final Admission NONE = new Admission(Wish.NONE, false, List.of());
 
         /** Whether town and shop both want it. A suspension stands in {@link Shop}. */
@@ -261,7 +277,8 @@ public abstract class SchemeRecords extends RecordContract {
     public record Leave(Scheme scheme) implements Call<Void> {}
 
     /** An issuer admits a shop for some products, or with none for all. */
-    public record Admit(Scheme scheme, AccountId shop, @MaxItems(16) List<Product> products) implements Call<Void> {}
+    public record Admit(
+            Scheme scheme, AccountId shop, @MaxItems(16) List<Product> products) implements Call<Void> {}
 
     /** An issuer ends a shop's admission to one scheme. It is still paid what it has earned. */
     public record Dismiss(Scheme scheme, AccountId shop) implements Call<Void> {}

@@ -72,7 +72,8 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
         requireSelling(state, plan, query.now(), query.now());
         require(!right.blocked(), new Blocked());
         boolean isCoupon = card.medium() == Medium.COUPON;
-        Optional<Quantity> value = isCoupon ? Optional.of(plan.terms().rules().quantity(card.holds())) : Optional.empty();
+        Optional<Quantity> value =
+                isCoupon ? Optional.of(plan.terms().rules().quantity(card.holds())) : Optional.empty();
         return new AtTill(right.scheme(), card.medium(), value);
     }
 
@@ -82,7 +83,8 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
         Card card = tables.activeCard(context, call.pass().signer());
         Right right = tables.right(context, card.right());
         Plan plan = tables.plan(context, right.scheme());
-        List<Product> offered = requireTakingPart(context, new Payee(right.scheme(), context.sender())).products();
+        List<Product> offered = requireTakingPart(context, new Payee(right.scheme(), context.sender()))
+                .products();
         require(offered.isEmpty() || offered.contains(call.product()), new NotAdmitted());
 
         Basis basis = basisOf(card.medium(), pass.mode());
@@ -93,7 +95,8 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
         require(!right.blocked(), new Blocked());
         Amount cents = spendableCents(plan, call.amount());
         // A sale that is entered later says nothing by the time of its entry.
-        boolean isHeld = pass.mode() != Mode.UP_TO && notePace(context, card.right(), right, plan.terms().rules());
+        boolean isHeld = pass.mode() != Mode.UP_TO
+                && notePace(context, card.right(), right, plan.terms().rules());
         takeFromPaper(context, call.pass().signer(), card, cents);
 
         boolean isReservation = pass.mode() == Mode.RESERVATION;
@@ -167,7 +170,8 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
         }
         Signed<PinCheck> signed = call.pin().orElseThrow(() -> new ContractRevert(new PinNeeded()));
         PinCheck check = signed.statement();
-        boolean isForThisPass = check.card().equals(call.pass().signer()) && check.pass().equals(call.pass().statement());
+        boolean isForThisPass = check.card().equals(call.pass().signer())
+                && check.pass().equals(call.pass().statement());
         require(isForThisPass && signed.signer().equals(card.pin().get().key()), new PinNeeded());
         context.accept(signed);
     }

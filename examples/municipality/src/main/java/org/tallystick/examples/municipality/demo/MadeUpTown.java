@@ -104,6 +104,7 @@ public final class MadeUpTown implements AutoCloseable {
         }
         progress.accept("Waiting for the pages");
         List.of(TOWN, AUDITOR).forEach(this::awaitServing);
+        catchUp();
     }
 
     /** The directory of the whole town. */
@@ -154,14 +155,28 @@ public final class MadeUpTown implements AutoCloseable {
         return cluster.node(ORGANISATIONS.indexOf(FOUNDATION));
     }
 
-    /** Asks the foundation's node, which can be a moment behind the town's. */
+    /** Returns when the nodes of foundation, town and auditor, as far as they run, have every block that one of them has now. */
+    public void catchUp() {
+        List<LongSupplier> heights = new ArrayList<>(List.of(() -> ledger().head().height()));
+        Stream.of(TOWN, AUDITOR).filter(settings::containsKey).forEach(name -> heights.add(() -> heightAt(name)));
+        long highest = heights.stream().mapToLong(LongSupplier::getAsLong).max().orElseThrow();
+        heights.forEach(height -> Patience.await("block " + highest, () -> height.getAsLong() >= highest));
+    }
+
+    private long heightAt(String organisation) {
+        return clientAt(organisation, key("visitor")).call(new AboutTown()).height();
+    }
+
+    /** Asks the foundation's node, once it has {@linkplain #catchUp caught up}. */
     public <R> R query(Query<R> query) {
+        catchUp();
         return ledger().query(query).join();
     }
 
     /** Three of the four governors agree. */
     public void decide(Call<?>... calls) {
         cluster.decideThrough(ledger(), calls);
+        catchUp();
     }
 
     /** One governor uploads a version, and three release it; returns when it is in force. */
@@ -262,8 +277,9 @@ public final class MadeUpTown implements AutoCloseable {
         return answer;
     }
 
-    private Object failuresOf(Summary order) {
-        FAILURES
+    private List<StepView> failuresOf(Summary order) {
+        ShowSteps failed = new ShowSteps(order.order(), 0, Optional.empty(), Optional.empty(), Optional.of(true));
+        return officer(1).call(failed).steps();
     }
 
     /** The drafts that an answer is or has as fields, as the pages find them. */

@@ -2,8 +2,26 @@ package org.tallystick.examples.municipality.shops;
 
 /** What this package adds to the application. */
 public final class ShopsPart {
+    /** Prepares a shop's dossier and its admission to some schemes. */
+    public record AddSampleShop(AccountId shop, Trade trade, List<Scheme> schemes) implements Operation.Write<Draft> {}
+
     private ShopsPart() {}
 
     /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    public static void install(Town town, Application.Definition application) {
+        OrderKind kind = Town.orderKind("sample-shop");
+        application.order(kind);
+        application.write(AddSampleShop.class, Town.OFFICERS, (wish, request) -> {
+            String name = "Winkel " + wish.shop().hash().shortHex();
+            Address address = new Address("Markt", "2", "9999 AA", "Kerfstede");
+            Business shop = new Business(name, address, "12345678", BankAccount.of(name, "NL91ABNA0417164300"), wish.trade());
+            Step step = town.dossiers()
+                    .adoption(request.draft(Edit.create(wish.shop().hash(), shop)))
+                    .and(new MembersContract.AdmitAccount(town.id().name(), wish.shop()));
+            for (Scheme scheme : wish.schemes()) {
+                step = step.and(new Admit(scheme, wish.shop(), List.of(wish.trade().product())));
+            }
+            return request.prepare(kind, step);
+        });
+    }
 }

@@ -1,0 +1,13 @@
+package org.tallystick.examples.municipality.demo;
+
+/** Makes up shops for tests. */
+public final class Shopkeepers {
+    private Shopkeepers() {}
+
+    /** Two officers admit a new shop to some schemes. Returns its key. */
+    public static PrivateKey admitted(MadeUpTown town, Trade trade, Scheme... schemes) {
+        PrivateKey key = town.key("shop " + Secrets.random());
+        town.carryOut(new AddSampleShop(AccountCodec.idOf(key.publicKey()), trade, List.of(schemes)));
+        return key;
+    }
+}

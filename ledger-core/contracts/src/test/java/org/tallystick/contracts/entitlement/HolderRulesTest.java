@@ -1,0 +1,92 @@
+package org.tallystick.contracts.entitlement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.StatementRejected;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
+import org.tallystick.contracts.entitlement.HolderRecords.Claim;
+import org.tallystick.contracts.entitlement.HolderRecords.Collect;
+import org.tallystick.contracts.entitlement.HolderRecords.Decline;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.NoPayment;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.RightRecords.Activated;
+import org.tallystick.contracts.entitlement.RightRecords.CardState;
+import org.tallystick.contracts.entitlement.RightRecords.CardUnusable;
+import org.tallystick.contracts.entitlement.RightRecords.Issue;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.NoRight;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.WrongLetter;
+import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+
+class HolderRulesTest extends TownBench {
+    @Test
+    void aLetterActivatesOnceAndNeverPays() throws Exception {
+        assertThat(bench.events()).containsExactly(new Activated(SCHEME, child, Parent.FIRST, phone));
+        assertReverts(
+                new WrongLetter(), () -> instruct(letter, new Activate(possession(stranger, child, Medium.PHONE))));
+        assertReverts(new NoRight(), () -> pay(letter, shop, Mode.EXACT, Product.ANY, 100));
+    }
+
+    @Test
+    void theServiceActivatesNothingWithItsOwnKey() throws Exception {
+        AccountId other = bench.account("other");
+        order(new Issue(SCHEME, other, cents(100), List.of(bench.account("other letter"))));
+        assertReverts(
+                new WrongLetter(), () -> instruct(clerk, new Activate(possession(stranger, other, Medium.PHONE))));
+    }
+
+    @Test
+    void aPhoneThatHasMovedStopsWorking() throws Exception {
+        AccountId next = bench.account("next phone");
+        instruct(phone, new Move(possession(next, child, Medium.PHONE)));
+        assertReverts(new CardUnusable(CardState.MOVED), () -> pay(100));
+        assertReverts(new CardUnusable(CardState.MOVED), () -> instruct(phone, new ReportLost(next)));
+        pay(next, shop, Mode.EXACT, Product.ANY, 100);
+    }
+
+    @Test
+    void aPhoneActsOnlyOnItsOwnRight() throws Exception {
+        AccountId neighbour = holder("neighbour", SCHEME, cents(100));
+        AccountId coupon = coupon("coupon", 100);
+        PaymentId reserved = reserve(100);
+        assertReverts(new NoRight(), () -> instruct(neighbour, new Move(possession(stranger, child, Medium.PHONE))));
+        assertReverts(new NoRight(), () -> instruct(neighbour, new ReportLost(coupon)));
+        assertReverts(new NoPayment(), () -> instruct(neighbour, new Collect(reserved)));
+        assertReverts(new NoPayment(), () -> instruct(neighbour, new Withdraw(reserved)));
+        instruct(phone, new ReportLost(coupon));
+        assertThat(right().onPaper()).isEqualTo(Amount.ZERO);
+    }
+
+    @Test
+    void theKeysOnPaperGiveNoInstructions() throws Exception {
+        PaymentId reserved = reserve(100);
+        for (AccountId paper : List.of(coupon("coupon", 100), pinCard(100, 100))) {
+            assertReverts(new WrongMedium(), () -> instruct(paper, new Collect(reserved)));
+            assertReverts(new WrongMedium(), () -> instruct(paper, new Claim(hash("bill"), Product.ANY, cents(100))));
+        }
+    }
+
+    @Test
+    void theParentDeclinesEightyEurosAndTheShopCannotTypeFifty() throws Exception {
+        Signed<Pass> shown = pass(phone, Mode.UP_TO, cents(8_000));
+        Instruction decline = new Instruction(new Decline(), shown.statement().number(), soon());
+        bench.call(clerk, new Relay(bench.sign(phone, decline)));
+        assertReverts(
+                new StatementRejected(StatementRejected.Cause.ALREADY_USED),
+                () -> bench.call(shop, sale(shown, 5_000)));
+    }
+}

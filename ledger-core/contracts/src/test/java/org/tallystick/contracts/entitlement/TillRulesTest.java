@@ -1,0 +1,205 @@
+package org.tallystick.contracts.entitlement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.StatementRejected;
+import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
+import org.tallystick.contracts.entitlement.PaymentRecords.AlreadyBooked;
+import org.tallystick.contracts.entitlement.PaymentRecords.AtTill;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booked;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
+import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
+import org.tallystick.contracts.entitlement.PaymentRecords.DailyLimit;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.OtherAmount;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
+import org.tallystick.contracts.entitlement.PaymentRecords.PinNeeded;
+import org.tallystick.contracts.entitlement.PaymentRecords.ScanOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.TooLate;
+import org.tallystick.contracts.entitlement.PaymentRecords.TooSoon;
+import org.tallystick.contracts.entitlement.PaymentRecords.WrongBooking;
+import org.tallystick.contracts.entitlement.PaymentRecords.WrongPass;
+import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.NoRight;
+import org.tallystick.contracts.entitlement.RightRecords.NotEnoughLeft;
+import org.tallystick.contracts.entitlement.SchemeRecords.NotAdmitted;
+import org.tallystick.contracts.entitlement.SchemeRecords.OutsideTerm;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+class TillRulesTest extends TownBench {
+    private Pay late(Signed<Pass> pass, Duration ago) {
+        return new Pay(
+                pass,
+                Optional.empty(),
+                Product.ANY,
+                cents(100),
+                Optional.of(bench.now().minus(ago)));
+    }
+
+    @Test
+    void noShopTakesMoneyWithoutTheHoldersConsent() throws Exception {
+        AccountId other = admitted("other shop");
+        assertReverts(new NoRight(), () -> pay(shop, shop, Mode.EXACT, Product.ANY, 100));
+        Signed<Pass> pass = pass(phone, Mode.EXACT, cents(8_000));
+        assertReverts(
+                new StatementRejected(StatementRejected.Cause.OTHER_SUBMITTER), () -> bench.call(other, Pay.of(pass)));
+        assertReverts(new OtherAmount(cents(8_000)), () -> bench.call(shop, sale(pass, 5_000)));
+        assertReverts(new OtherAmount(cents(8_000)), () -> bench.call(shop, sale(pass, 8_001)));
+        assertThat(bench.call(shop, Pay.of(pass))).isEqualTo(Booking.PAID);
+        assertThat(bench.events())
+                .containsExactly(new Booked(Pay.of(pass).id(), shop, cents(8_000), Basis.PHONE, Booking.PAID));
+    }
+
+    @Test
+    void anExactPassNamesItsShopAndProductAndIsShortLived() {
+        Optional<AccountId> here = Optional.of(shop);
+        for (Pass wrong : List.of(
+                new Pass(Mode.EXACT, Optional.empty(), Product.ANY, cents(100), 101, soon()),
+                new Pass(Mode.EXACT, here, BICYCLE, cents(100), 102, soon()),
+                new Pass(
+                        Mode.EXACT,
+                        here,
+                        Product.ANY,
+                        cents(100),
+                        103,
+                        bench.now().plus(Duration.ofMinutes(16))),
+                new Pass(
+                        Mode.UP_TO,
+                        here,
+                        Product.ANY,
+                        cents(100),
+                        104,
+                        bench.now().plus(Duration.ofDays(8))))) {
+            assertReverts(new WrongPass(), () -> bench.call(shop, sale(bench.sign(phone, wrong), 100)));
+        }
+        assertReverts(
+                new WrongPass(), () -> bench.call(shop, late(pass(phone, Mode.EXACT, cents(100)), Duration.ZERO)));
+    }
+
+    @Test
+    void aSaleThatIsSentAgainPaysOnce() throws Exception {
+        Signed<Pass> pass = pass(phone, Mode.UP_TO, cents(600));
+        assertReverts(new OtherAmount(cents(600)), () -> bench.call(shop, sale(pass, 601)));
+        Instant first = bench.now();
+        bench.call(shop, sale(pass, 500));
+        assertReverts(new AlreadyBooked(Booking.PAID, first), () -> bench.call(shop, sale(pass, 500)));
+        assertReverts(
+                new StatementRejected(StatementRejected.Cause.ALREADY_USED), () -> bench.call(shop, sale(pass, 100)));
+        assertThat(budget()).isEqualTo(budget(30_000, 0, 500, 0));
+        assertThat(payment(Pay.of(pass).id()).sale().basis()).isEqualTo(Basis.PHONE_OFFLINE);
+    }
+
+    @Test
+    void aSecondPaymentAtOnceIsRefusedAndOneSoonAfterWaitsForTheTown() throws Exception {
+        pay(100);
+        assertReverts(new TooSoon(), () -> bench.call(shop, Pay.of(pass(phone, Mode.EXACT, cents(100)))));
+        bench.advance(Duration.ofSeconds(8));
+        Pay held = Pay.of(pass(phone, Mode.EXACT, cents(100)));
+        assertThat(bench.call(shop, held)).isEqualTo(Booking.HELD);
+        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(shop, new Confirm(held.id())));
+        assertReverts(new WrongBooking(Booking.HELD), () -> instruct(phone, new Withdraw(held.id())));
+        assertThat(confirm(clerk, held.id())).isEqualTo(Booking.PAID);
+        assertReverts(new WrongBooking(Booking.PAID), () -> bench.call(clerk, new Cancel(held.id())));
+        bench.advance(Duration.ofSeconds(15));
+        assertThat(bench.call(shop, Pay.of(pass(phone, Mode.EXACT, cents(100)))))
+                .isEqualTo(Booking.PAID);
+    }
+
+    @Test
+    void aPaperListIsEnteredWithinItsDaysAlsoAfterTheEnd() throws Exception {
+        AccountId coupon = coupon("coupon", 100);
+        bench.advance(Duration.ofDays(302));
+        Signed<Pass> pass = pass(coupon, Mode.UP_TO, cents(100));
+        assertReverts(
+                new OutsideTerm(terms.from(), terms.until()), () -> bench.call(shop, late(pass, Duration.ofDays(1))));
+        assertReverts(new TooLate(7), () -> bench.call(shop, late(pass, Duration.ofHours(-1))));
+        assertReverts(new TooLate(7), () -> bench.call(shop, late(pass, Duration.ofDays(7))));
+        bench.upgrade(new Entitlement(new Entitlement.Settings(2, 31)));
+        assertThat(bench.call(shop, late(pass, Duration.ofDays(21)))).isEqualTo(Booking.PAID);
+    }
+
+    @Test
+    void aShopThatHasSeenACardNeedsThePinKeyForEachPass() throws Exception {
+        AccountId card = pinCard(5_000, 5_000);
+        Signed<Pass> pass = pass(card, Mode.EXACT, cents(100));
+        Signed<PinCheck> check = bench.sign(pinKey, new PinCheck(card, pass.statement(), 1));
+        for (Pay wrong : List.of(
+                Pay.of(pass),
+                withPin(pass, bench.sign(clerk, check.statement())),
+                withPin(pass, bench.sign(pinKey, new PinCheck(phone, pass.statement(), 2))),
+                withPin(pass(card, Mode.EXACT, cents(5_000)), check))) {
+            assertReverts(new PinNeeded(), () -> bench.call(shop, wrong));
+        }
+        bench.call(shop, withPin(pass, check));
+        assertThat(payment(Pay.of(pass).id()).sale().basis()).isEqualTo(Basis.CARD_AND_PIN);
+    }
+
+    @Test
+    void aPinCardHasALimitInAllAndForADay() throws Exception {
+        AccountId card = pinCard(1_000, 600);
+        bench.call(shop, new Refund(payWithPin(card, 500), cents(100)));
+        assertReverts(new DailyLimit(), () -> payWithPin(card, 101));
+        payWithPin(card, 100);
+        bench.advance(Duration.ofDays(1));
+        assertReverts(new NotEnoughLeft(), () -> payWithPin(card, 501));
+        payWithPin(card, 500);
+    }
+
+    @Test
+    void aShopLearnsNothingOfWhatACustomerWasGrantedOrHasLeft() throws Exception {
+        AccountId poorer = holder("poorer", SCHEME, cents(15_000));
+        for (AccountId card : List.of(phone, poorer)) {
+            assertThat(bench.query(new ScanOf(card, shop, bench.now())))
+                    .isEqualTo(new AtTill(SCHEME, Medium.PHONE, Optional.empty()));
+            assertReverts(new NotEnoughLeft(), () -> pay(card, shop, Mode.EXACT, Product.ANY, 30_001));
+            assertReverts(
+                    new OtherAmount(cents(2)), () -> bench.call(shop, sale(pass(card, Mode.UP_TO, cents(2)), 20_000)));
+        }
+        assertReverts(new NotAdmitted(), () -> bench.query(new ScanOf(phone, stranger, bench.now())));
+        assertThat(bench.query(new ScanOf(coupon("coupon", 500), shop, bench.now()))
+                        .value())
+                .contains(cents(500));
+    }
+
+    @Test
+    void aShopsSalesAreNumberedWithoutGapsOverAllSchemes() throws Exception {
+        Scheme pool = new Scheme("delft/pool");
+        start(pool, termsWith(Rules.uses(450)));
+        Pay swim = Pay.of(pass(holder("swimmer", pool, Quantity.uses(3)), Mode.EXACT, Quantity.uses(2)));
+        assertThat(payment(pay(100)).sale().serial()).isEqualTo(1);
+        assertReverts(new NotEnoughLeft(), () -> pay(30_000));
+        pay(phone, admitted("other shop"), Mode.EXACT, Product.ANY, 100);
+        bench.call(shop, swim);
+        assertThat(payment(swim.id()).sale().serial()).isEqualTo(2);
+        assertThat(bench.query(new BalanceOf(new Payee(pool, shop)))).isEqualTo(balance(900, 0, 0, 0));
+    }
+
+    @Test
+    void aPaymentWritesSixRowsAndItsUsedNumber() throws Exception {
+        pay(100);
+        Map<Bytes, Bytes> before = bench.state();
+        pay(100);
+        assertThat(bench.state().entrySet())
+                .filteredOn(row -> !row.getValue().equals(before.get(row.getKey())))
+                .hasSize(7);
+    }
+}
