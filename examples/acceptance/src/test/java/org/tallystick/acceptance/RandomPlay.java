@@ -1,5 +1,8 @@
 package org.tallystick.acceptance;
 
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offers;
+import org.tallystick.examples.municipality.Trade;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

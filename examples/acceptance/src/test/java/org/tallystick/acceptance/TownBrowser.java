@@ -1,5 +1,16 @@
 package org.tallystick.acceptance;
 
+import org.junit.jupiter.api.AfterEach;
+import java.io.IOException;
+import org.tallystick.application.KitOperations.ListOrders;
+import com.microsoft.playwright.Locator;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import java.util.Optional;
+import com.microsoft.playwright.Page;
+import java.util.regex.Pattern;
+import org.tallystick.application.Orders.Summary;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.ElementHandle;

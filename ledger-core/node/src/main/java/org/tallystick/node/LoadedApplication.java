@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 import org.tallystick.crypto.Signer;
 import org.tallystick.node.NodeApplication.Option;
 
-/** An application with its settings, all of which it has declared. Immutable. */
+/** An application with its settings, all of which it has declared. Safe for use by several threads. */
 final class LoadedApplication implements NodeApplication.Values {
     /** Stands before the name of each setting of an application. */
     static final String PREFIX = Setting.APPLICATION.key() + ".";
@@ -22,6 +23,7 @@ final class LoadedApplication implements NodeApplication.Values {
     private final NodeSettings settings;
     private final Map<String, Option> optionsByVariable = new LinkedHashMap<>();
     private final Map<String, String> givenByVariable = new TreeMap<>();
+    private final Map<String, Signer> signers = new ConcurrentHashMap<>(); // a key file is slow to open
 
     /** Takes values by their names after the prefix, written as in a file or as in the environment. */
     LoadedApplication(NodeApplication application, NodeSettings settings, Map<String, String> given) {
@@ -131,6 +133,6 @@ final class LoadedApplication implements NodeApplication.Values {
     @Override
     public Signer signer(String name) {
         String key = keyOf(name);
-        return read(key, place -> settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY));
+        return signers.computeIfAbsent(name, absent -> read(key, place -> settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY)));
     }
 }

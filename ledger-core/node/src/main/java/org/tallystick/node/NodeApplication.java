@@ -1,5 +1,7 @@
 package org.tallystick.node;
 
+import org.tallystick.contract.Call;
+import org.tallystick.api.Ledger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

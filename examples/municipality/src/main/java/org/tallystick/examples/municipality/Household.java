@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.crypto.Sha256;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.model.Hash;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,5 +1,9 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.model.Amount;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+import org.tallystick.contract.Published;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,35 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.application.Access;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.application.Application;
+import org.tallystick.examples.municipality.audit.AuditPart;
+import java.util.function.BiConsumer;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.examples.municipality.families.FamiliesPart;
+import org.tallystick.examples.municipality.figures.FiguresPart;
+import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.application.Kit;
+import org.tallystick.api.Ledger;
+import org.tallystick.examples.municipality.letters.LettersPart;
+import java.util.List;
+import org.tallystick.application.Operation;
+import org.tallystick.node.NodeApplication.Option;
+import java.util.Optional;
+import org.tallystick.application.Pages;
+import org.tallystick.examples.municipality.paper.PaperPart;
+import org.tallystick.examples.municipality.payouts.PayoutsPart;
+import org.tallystick.examples.municipality.requests.RequestsPart;
+import org.tallystick.examples.municipality.schemes.SchemesPart;
+import org.tallystick.examples.municipality.shops.ShopsPart;
+import org.tallystick.crypto.Signer;
+import org.tallystick.application.signin.StaffSignIn;
+import java.util.stream.Stream;
+import org.tallystick.examples.municipality.till.TillPart;
+import org.tallystick.node.NodeApplication.Values;
+
 /**
  * The application that the setting {@code application=municipality} loads: at the town's node, and with {@code application.audits}
  * at the auditor's. The other organisations run plain nodes. {@code docs/run-a-town.md} has the steps.

@@ -1,5 +1,23 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.application.Application;
+import org.tallystick.contract.Call;
+import org.tallystick.application.DossierContract;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.api.Ledger;
+import java.util.List;
+import org.tallystick.application.Mandate;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.model.PublicKey;
+import org.tallystick.application.signin.StaffSignIn;
+import java.util.stream.Stream;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication.Values;
+
 /** What the governors give the town, or its auditor, before the application can work. {@code docs/who-can-do-what.md} says why. */
 final class TownMandate {
     private static final Option SECOND_HOLDER =

@@ -1,5 +1,15 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.application.bank.Iban;
+import java.util.List;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.NodeApplication.Option;
+import java.util.Optional;
+import org.tallystick.node.Setting;
+import org.tallystick.node.NodeApplication.Setup;
+import java.net.URI;
+import org.tallystick.node.NodeApplication.Values;
+
 /**
  * What a town says of itself. At the auditor's node all but the name and the address of the pages can be empty.
  *

@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality;
 
+import org.junit.jupiter.api.Test;
+import org.tallystick.testkit.Wording;
+
 class OffersTest {
     @Test
     void hasItsWordsInBothLanguages() {

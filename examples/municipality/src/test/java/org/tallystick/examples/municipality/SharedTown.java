@@ -1,5 +1,7 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+
 /** The one town of all integration tests in a JVM. Tests make their own schemes, households and shops in it. */
 public final class SharedTown {
     private static MadeUpTown town;

@@ -1,5 +1,20 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.demo.Shopkeepers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+
 @Timeout(300)
 class TownSkeletonIT {
     private final MadeUpTown town = SharedTown.get();

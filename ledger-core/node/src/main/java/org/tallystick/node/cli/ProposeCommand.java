@@ -1,5 +1,6 @@
 package org.tallystick.node.cli;
 
+import org.tallystick.node.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,35 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import java.io.UncheckedIOException;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.Call;
+import java.util.stream.Collectors;
+import org.tallystick.application.DossierContract;
+import java.nio.file.Files;
+import org.tallystick.model.Genesis;
+import org.tallystick.api.GenesisFile;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.api.Ledger;
+import java.util.List;
+import org.tallystick.node.cluster.LocalCluster;
+import java.util.Map;
+import org.tallystick.node.NodeSettings;
+import java.util.Optional;
+import org.tallystick.model.Parameters;
+import java.nio.file.Path;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TownApplication;
+import java.net.URI;
+
 /** Gives the made-up organisations what {@code docs/run-a-town.md} has real ones make. Every step can be repeated. */
 final class Founding {
     /** In the order in which they vote, so that the other three decide without the municipality. */
@@ -17,7 +47,7 @@ final class Founding {
                 .network("kerfstede")
                 .names(MadeUpTown.ORGANISATIONS.toArray(String[]::new))
                 .governors(GOVERNORS.toArray(String[]::new))
-                .builtInContracts(AccountsContract.ID)
+                .builtInContracts(AccountsContract.ID, ApprovalsContract.ID, AttachmentsContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
                 .genesis(application::amendGenesis)
                 .genesis(genesis -> genesis.parameters(Parameters.DEFAULT.toBuilder().timeZone(Town.ZONE).build()));
@@ -26,7 +56,15 @@ final class Founding {
     }
 
     /** Writes an organisation's keys, genesis and settings. Its gateway keeps its port, if that is free. */
-    static void install(LocalCluster cluster, String name, Path home) throws IOException {
+    static void install(LocalCluster cluster, String name, Path home) {
+        try {
+            writeFiles(cluster, name, home);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the files in " + home, e);
+        }
+    }
+
+    private static void writeFiles(LocalCluster cluster, String name, Path home) throws IOException {
         int index = MadeUpTown.ORGANISATIONS.indexOf(name);
         Map<String, String> settings = new HashMap<>(ofNode(cluster, index));
         if (name.equals(MadeUpTown.TOWN) || name.equals(MadeUpTown.AUDITOR)) {
@@ -55,9 +93,11 @@ final class Founding {
                 .filter(peer -> peer != index)
                 .mapToObj(peer -> "127.0.0.1:" + cluster.address(peer).getPort())
                 .collect(Collectors.joining(","));
+        AccountId governor = AccountCodec.idOf(cluster.governorKey(GOVERNORS.indexOf(cluster.name(index))).publicKey());
         return Map.of(
                 "listen", "127.0.0.1:" + cluster.address(index).getPort(),
                 "peers", peers,
+                "governor", governor.hash().toHex(),
                 "accept-decided-code", "true");
     }
 
@@ -94,12 +134,10 @@ final class Founding {
     }
 
     /** Has the governors decide what {@code tallystick propose mandate} would propose for an organisation, unless they have. */
-    static void giveMandate(LocalCluster cluster, Ledger ledger, String name, Path home) throws IOException {
+    static void giveMandate(LocalCluster cluster, Ledger ledger, String name, NodeSettings settings) {
         if (!hasMandate(ledger, name)) {
-            try (NodeSettings settings = MadeUpNode.settingsIn(home)) {
                 List<Call<?>> calls = settings.application().orElseThrow().mandate(settings.applicationValues().orElseThrow(), ledger);
                 cluster.decideThrough(ledger, calls.toArray(Call<?>[]::new));
-            }
         }
     }
 

@@ -1,5 +1,48 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.examples.municipality.TownApplication.AboutTown;
+import org.tallystick.application.ApplicationClient;
+import java.util.ArrayList;
+import org.tallystick.contract.Call;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.tallystick.contract.Contract;
+import org.tallystick.application.Orders.Draft;
+import java.time.Duration;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.io.IOException;
+import java.time.Instant;
+import org.tallystick.api.Ledger;
+import java.util.List;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.node.cluster.LocalCluster;
+import java.time.LocalDate;
+import java.util.function.LongSupplier;
+import org.tallystick.application.signin.MadeUpProvider;
+import java.util.Map;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.application.Operation;
+import java.util.Optional;
+import java.nio.file.Path;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.contract.Query;
+import java.lang.reflect.RecordComponent;
+import org.tallystick.node.Setting;
+import org.tallystick.application.KitOperations.ShowSteps;
+import org.tallystick.crypto.Signer;
+import org.tallystick.application.Orders.Standing;
+import org.tallystick.application.KitOperations.StepView;
+import java.util.stream.Stream;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TownApplication;
+import java.net.URI;
+import java.io.UncheckedIOException;
+import java.time.ZoneOffset;
+
 /**
  * Four organisations on this machine, each with a node and a directory of the program's kind. It holds the keys of all governors,
  * and one clock for all. Safe for use by several threads, as long as they start and stop different nodes.
@@ -60,7 +103,7 @@ public final class MadeUpTown implements AutoCloseable {
         try {
             town.open(step -> {});
             return town;
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             town.close();
             throw e;
         }
@@ -89,18 +132,16 @@ public final class MadeUpTown implements AutoCloseable {
     }
 
     /** Does what is still to do of the founding, starts all nodes, and returns when they serve. It names each step as it begins. */
-    public void open(Consumer<String> progress) throws IOException {
+    public void open(Consumer<String> progress) {
         progress.accept("Writing the keys and settings of four organisations");
-        for (String name : ORGANISATIONS) {
-            Founding.install(cluster, name, home(name));
-        }
+        ORGANISATIONS.parallelStream().forEach(name -> Founding.install(cluster, name, home(name)));
         progress.accept("Starting their nodes");
         ORGANISATIONS.parallelStream().forEach(this::start);
         progress.accept("Waiting until they agree");
         cluster.awaitRunning(ORGANISATIONS.indexOf(FOUNDATION));
         progress.accept("Checking the governors' mandates for the town and its auditor");
         for (String name : List.of(AUDITOR, TOWN)) {
-            Founding.giveMandate(cluster, ledger(), name, home(name));
+            Founding.giveMandate(cluster, ledger(), name, settings.get(name));
         }
         progress.accept("Waiting for the pages");
         List.of(TOWN, AUDITOR).forEach(this::awaitServing);

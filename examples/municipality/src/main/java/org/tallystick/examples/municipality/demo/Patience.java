@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.util.function.BooleanSupplier;
+import java.time.Duration;
+import org.tallystick.api.LedgerBusyException;
 import java.util.concurrent.locks.LockSupport;
 
 /** Waits for what happens at other nodes. */

@@ -1,5 +1,28 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.model.AccountId;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
+import org.tallystick.examples.municipality.families.FamiliesPart.AddSampleHousehold;
+import java.time.Duration;
+import org.tallystick.model.Hash;
+import org.tallystick.examples.municipality.Household;
+import java.time.Instant;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.api.Ledger;
+import org.tallystick.examples.municipality.LetterKeys;
+import java.util.List;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.examples.municipality.families.FamiliesPart.SampleHousehold;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.application.Secrets;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
+
 /** Makes up households for tests, and activates their phones. */
 public final class Residents {
     /** A household with one parent and one child, and the code of the parent's letter. */

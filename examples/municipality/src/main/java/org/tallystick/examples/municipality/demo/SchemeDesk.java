@@ -1,5 +1,14 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.Offer.Form;
+import java.util.List;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Trade;
+
 /** Does over HTTP what the officer's screens for schemes do. */
 public final class SchemeDesk {
     /** The cents of one use in the schemes that {@link #create} makes. */

@@ -1,5 +1,13 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.examples.municipality.shops.ShopsPart.AddSampleShop;
+import java.util.List;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.application.Secrets;
+import org.tallystick.examples.municipality.Trade;
+
 /** Makes up shops for tests. */
 public final class Shopkeepers {
     private Shopkeepers() {}

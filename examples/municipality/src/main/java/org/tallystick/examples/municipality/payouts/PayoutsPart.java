@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.payouts;
 
+import org.tallystick.application.Application;
+import org.tallystick.examples.municipality.Town;
+
 /** What this package adds to the application. */
 public final class PayoutsPart {
     private PayoutsPart() {}

@@ -1,5 +1,34 @@
 package org.tallystick.examples.municipality.schemes;
 
+import org.tallystick.model.AccountId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import java.util.ArrayList;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.Offers.Describe;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
+import java.util.List;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
+import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ResumeScheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
+import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.application.WriteRequest;
+
 /** Prepares the orders on schemes, and words them for the approver. */
 final class SchemeOrders {
     private final Town town;

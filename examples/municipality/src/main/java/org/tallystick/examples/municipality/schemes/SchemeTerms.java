@@ -1,5 +1,22 @@
 package org.tallystick.examples.municipality.schemes;
 
+import org.tallystick.model.Amount;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import java.time.Duration;
+import org.tallystick.examples.municipality.Offer.Form;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Locale;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
+import java.text.Normalizer;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+
 /** Checks what an officer has typed of a scheme, and makes its name and terms. Methods refuse the operation with a reason. */
 final class SchemeTerms {
     private static final long MAX_CENTS = 10_000_000_000L;

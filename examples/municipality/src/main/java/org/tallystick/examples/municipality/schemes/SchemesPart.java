@@ -1,5 +1,21 @@
 package org.tallystick.examples.municipality.schemes;
 
+import org.tallystick.application.Access;
+import org.tallystick.model.Amount;
+import org.tallystick.application.Application;
+import org.tallystick.application.Orders.Draft;
+import java.util.List;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.application.Operation;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
+import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.application.Request;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.Town;
+
 /** The operations on schemes. One officer can pause a scheme; all else is an order. */
 public final class SchemesPart {
     /** Lists the schemes of all years, the latest first. Anyone may. */

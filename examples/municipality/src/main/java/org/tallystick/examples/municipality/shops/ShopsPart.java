@@ -1,5 +1,22 @@
 package org.tallystick.examples.municipality.shops;
 
+import org.tallystick.model.AccountId;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.application.Application;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Dossiers.Edit;
+import java.util.List;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Trade;
+
 /** What this package adds to the application. */
 public final class ShopsPart {
     /** Prepares a shop's dossier and its admission to some schemes. */

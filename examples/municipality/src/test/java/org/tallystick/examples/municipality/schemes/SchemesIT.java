@@ -1,5 +1,28 @@
 package org.tallystick.examples.municipality.schemes;
 
+import org.tallystick.model.Amount;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
+import org.tallystick.model.Hash;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListedScheme;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.examples.municipality.schemes.SchemesPart.PauseScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ResumeScheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 @Timeout(300)
 class SchemesIT {
@@ -58,6 +81,6 @@ class SchemesIT {
     private static void assertRefused(Runnable operation, String reason) {
         assertThatThrownBy(operation::run)
                 .isInstanceOfSatisfying(
-                        OperationRejectedException.class, refusal -> assertThat(refusal.reason()).isEqualTo(reason));
+                        OperationRejectedException.class, refusal -> assertThat(refusal.getMessage()).isEqualTo(reason));
     }
 }
