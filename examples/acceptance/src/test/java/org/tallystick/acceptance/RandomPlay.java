@@ -1,8 +1,5 @@
 package org.tallystick.acceptance;
 
-import org.tallystick.examples.municipality.Offer;
-import org.tallystick.examples.municipality.Offers;
-import org.tallystick.examples.municipality.Trade;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,12 +27,14 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.claims.SchoolCosts;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offers;
+import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.quickstart.Guestbook;
 import org.tallystick.examples.voucher.Voucher;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.LocalCluster;
 
 /** Random calls of the example contracts. Their values come from small sets, so that they often build on earlier calls. */
@@ -146,7 +145,8 @@ final class RandomPlay {
 
     private static Call<?> describing(Scheme scheme) {
         Quantity amount = Quantity.cents(900);
-        return new Offers.Describe(scheme, new Offer("Sport", Offer.Form.BUDGET, amount, amount, 4, 17, 110, 130, List.of(Trade.SPORT)));
+        return new Offers.Describe(
+                scheme, new Offer("Sport", Offer.Form.BUDGET, amount, amount, 4, 17, 110, 130, List.of(Trade.SPORT)));
     }
 
     private <T extends Statement> Signed<T> sign(PrivateKey signer, T statement) {

@@ -1,22 +1,23 @@
 package org.tallystick.acceptance;
 
-import org.junit.jupiter.api.AfterEach;
-import java.io.IOException;
-import org.tallystick.application.KitOperations.ListOrders;
-import com.microsoft.playwright.Locator;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import java.util.Optional;
-import com.microsoft.playwright.Page;
-import java.util.regex.Pattern;
-import org.tallystick.application.Orders.Summary;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.net.URI;
+
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.ElementHandle;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
 
 /**
  * The base of the town's browser tests, which share one town. A test calls {@link #speak} first. In Dutch it has a phone and a
@@ -97,8 +98,16 @@ abstract class TownBrowser extends InBrowser {
 
     /** The third officer approves the latest order that waits, without a browser. Returns when it has ended. */
     Summary approveLatest() {
-        ListOrders open = new ListOrders(Optional.of(true), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        return town.officer(2).approve(town.officer(2).call(open).orders().get(0).order());
+        ListOrders open = new ListOrders(
+                Optional.of(true),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        return town.officer(2)
+                .approve(town.officer(2).call(open).orders().get(0).order());
     }
 
     String text(String both) {
@@ -166,6 +175,8 @@ abstract class TownBrowser extends InBrowser {
 
     /** Chooses a file in the first field for one. */
     void choose(Page page, String name, byte[] content) {
-        page.locator("input[type=file]").first().setInputFiles(new FilePayload(name, "application/octet-stream", content));
+        page.locator("input[type=file]")
+                .first()
+                .setInputFiles(new FilePayload(name, "application/octet-stream", content));
     }
 }

@@ -44,8 +44,7 @@ class ShippedWordingTest {
     Stream<DynamicTest> everyShippedContractHasItsWordsAndUnits() throws IOException {
         List<Shipped> all = shipped();
         assertThat(all).extracting(Shipped::name).contains("Guestbook", "TokenContract", "MembersContract");
-        return all.stream()
-                .map(contract -> DynamicTest.dynamicTest(contract.name(), () -> check(contract)));
+        return all.stream().map(contract -> DynamicTest.dynamicTest(contract.name(), () -> check(contract)));
     }
 
     private static void check(Shipped shipped) throws IOException, ReflectiveOperationException {

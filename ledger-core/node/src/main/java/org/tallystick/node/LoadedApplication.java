@@ -1,6 +1,5 @@
 package org.tallystick.node;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.tallystick.crypto.Signer;
 import org.tallystick.node.NodeApplication.Option;
@@ -133,6 +133,9 @@ final class LoadedApplication implements NodeApplication.Values {
     @Override
     public Signer signer(String name) {
         String key = keyOf(name);
-        return signers.computeIfAbsent(name, absent -> read(key, place -> settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY)));
+        return signers.computeIfAbsent(
+                name,
+                absent -> read(
+                        key, place -> settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY)));
     }
 }

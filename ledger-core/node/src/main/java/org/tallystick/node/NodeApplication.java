@@ -1,14 +1,14 @@
 package org.tallystick.node;
 
-import org.tallystick.contract.Call;
-import org.tallystick.api.Ledger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;

@@ -1,9 +1,9 @@
 package org.tallystick.examples.municipality;
 
+import org.tallystick.application.Secrets;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.application.Secrets;
 
 /**
  * Where a shop or a household is paid.

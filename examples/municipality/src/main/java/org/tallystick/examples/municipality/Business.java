@@ -28,5 +28,6 @@ public record Business(String name, Address address, String chamberNumber, BankA
             .with(BY_CHAMBER_NUMBER)
             .with(BY_IBAN)
             .with(BY_TRADE)
-            .searchedBy(shop -> List.of(shop.name(), shop.chamberNumber(), shop.address().street()));
+            .searchedBy(shop ->
+                    List.of(shop.name(), shop.chamberNumber(), shop.address().street()));
 }

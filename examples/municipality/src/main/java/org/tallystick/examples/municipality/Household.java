@@ -1,8 +1,5 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
-import org.tallystick.crypto.Sha256;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +10,10 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * The dossier of a household. Its id is random. The auditor cannot read it, and a version counts only once an order has adopted it.
@@ -37,16 +37,22 @@ public record Household(
 
     /** Finds the household of a member. */
     public static final Index<Household> BY_BSN = Index.unique(
-            Household.class, "bsn", household -> household.members().stream().map(Member::bsn).toList());
+            Household.class,
+            "bsn",
+            household -> household.members().stream().map(Member::bsn).toList());
 
     /** Finds households by their IBAN. */
     public static final Index<Household> BY_IBAN = Index.of(
-            Household.class, "iban", household -> household.account().map(BankAccount::iban).stream().toList());
+            Household.class,
+            "iban",
+            household -> household.account().map(BankAccount::iban).stream().toList());
 
     static final Index<Household> BY_RIGHT = Index.of(Household.class, "right", Household::rights);
 
     static final Index<Household> BY_LETTER = Index.of(
-            Household.class, "letter", household -> household.parents().stream().map(Guardian::letter).toList());
+            Household.class,
+            "letter",
+            household -> household.parents().stream().map(Guardian::letter).toList());
 
     static final Kind<Household> KIND = Kind.of(Household.class)
             .guarded()
@@ -93,7 +99,9 @@ public record Household(
 
         /** The same member with a right in a scheme. */
         public Member in(Scheme scheme) {
-            List<Scheme> all = Stream.concat(schemes.stream(), Stream.of(scheme)).distinct().toList();
+            List<Scheme> all = Stream.concat(schemes.stream(), Stream.of(scheme))
+                    .distinct()
+                    .toList();
             return new Member(bsn, name, born, self, salt, all);
         }
     }
@@ -115,7 +123,9 @@ public record Household(
 
     /** The members whose rights a parent's letter opens. */
     public List<Member> membersOf(Parent parent) {
-        return members.stream().filter(member -> parentsOf(member).contains(parent)).toList();
+        return members.stream()
+                .filter(member -> parentsOf(member).contains(parent))
+                .toList();
     }
 
     /** The rights of all members. */

@@ -36,7 +36,9 @@ public final class Households {
 
         /** The rights of those members. */
         public List<AccountId> rights() {
-            return members().stream().flatMap(member -> member.rights().stream()).toList();
+            return members().stream()
+                    .flatMap(member -> member.rights().stream())
+                    .toList();
         }
     }
 
@@ -58,25 +60,31 @@ public final class Households {
 
     /** Whose a right is; empty once the household is erased. */
     public Optional<Beneficiary> byRight(AccountId right) {
-        return first(Household.BY_RIGHT, right).flatMap(household -> household.value().members().stream()
-                .flatMap(member -> member.schemes().stream().map(scheme -> new Beneficiary(household, member, scheme)))
-                .filter(found -> found.member().rightIn(found.scheme()).equals(right))
-                .findFirst());
+        return first(Household.BY_RIGHT, right)
+                .flatMap(household -> household.value().members().stream()
+                        .flatMap(member ->
+                                member.schemes().stream().map(scheme -> new Beneficiary(household, member, scheme)))
+                        .filter(found -> found.member().rightIn(found.scheme()).equals(right))
+                        .findFirst());
     }
 
     /** Whose present letter has this {@linkplain LetterKeys#signInKey key to sign in}, whether or not it has been used. */
     public Optional<Addressee> byLetter(AccountId key) {
-        return first(Household.BY_LETTER, key).flatMap(household -> addressees(household)
-                .filter(addressee -> addressee.guardian().letter().equals(key))
-                .findFirst());
+        return first(Household.BY_LETTER, key)
+                .flatMap(household -> addressees(household)
+                        .filter(addressee -> addressee.guardian().letter().equals(key))
+                        .findFirst());
     }
 
     /** Whose phone has this key. A phone has a key for each right, and any that is active identifies the parent. */
     public Optional<Addressee> byPhone(AccountId key) {
-        return phoneCard(key).map(Card::right).flatMap(right -> first(Household.BY_RIGHT, right)
-                .flatMap(household -> addressees(household)
-                        .filter(addressee -> phoneOf(right, addressee.parent()).equals(Optional.of(key)))
-                        .findFirst()));
+        return phoneCard(key)
+                .map(Card::right)
+                .flatMap(right -> first(Household.BY_RIGHT, right)
+                        .flatMap(household -> addressees(household)
+                                .filter(addressee ->
+                                        phoneOf(right, addressee.parent()).equals(Optional.of(key)))
+                                .findFirst()));
     }
 
     /** The active card that a key of a phone is. Reads no dossier. */

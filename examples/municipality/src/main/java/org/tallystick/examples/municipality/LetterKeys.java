@@ -1,12 +1,11 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.model.Hash;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
@@ -17,6 +16,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 /**
  * The code of a parent's letter, and the keys that follow from it: one to sign in with, and one for each right. No code is stored.
@@ -46,7 +46,8 @@ public final class LetterKeys {
     /** A parent with a new letter. */
     public Guardian guardian(String name, Optional<Address> address) {
         Hash salt = Secrets.random();
-        return new Guardian(name, address, salt, AccountCodec.idOf(signInKey(codeOf(salt)).publicKey()));
+        return new Guardian(
+                name, address, salt, AccountCodec.idOf(signInKey(codeOf(salt)).publicKey()));
     }
 
     /** The code that a parent's letter shows. */
@@ -72,6 +73,8 @@ public final class LetterKeys {
                 .toList();
         return parents.contains(Parent.FIRST)
                 ? List.of(new Issue(scheme, right, amount, letters))
-                : List.of(new Issue(scheme, right, amount, List.of()), new IssueLetter(right, Parent.SECOND, letters.get(0)));
+                : List.of(
+                        new Issue(scheme, right, amount, List.of()),
+                        new IssueLetter(right, Parent.SECOND, letters.get(0)));
     }
 }

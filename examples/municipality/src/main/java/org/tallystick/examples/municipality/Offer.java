@@ -1,13 +1,13 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.model.Amount;
-import org.tallystick.model.MaxBytes;
-import org.tallystick.model.MaxItems;
-import org.tallystick.contract.Published;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.Published;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.model.Amount;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
 
 /**
  * Who gets what for which purpose. It never changes, so each grant keeps its rules.
@@ -59,7 +59,9 @@ public record Offer(
         if (isTooYoung || isTooOld || income > maxIncome) {
             return Optional.empty();
         }
-        long whole = (born.plusYears(OLDER_FROM).isAfter(day) ? amount : olderAmount).units().units();
+        long whole = (born.plusYears(OLDER_FROM).isAfter(day) ? amount : olderAmount)
+                .units()
+                .units();
         long excess = (long) income - fullIncome;
         long units = excess <= 0 ? whole : whole - whole * excess / (2L * (maxIncome - fullIncome));
         return units == 0 ? Optional.empty() : Optional.of(new Quantity(amount.measure(), Amount.of(units)));

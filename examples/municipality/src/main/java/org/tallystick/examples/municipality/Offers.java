@@ -1,15 +1,15 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.model.Amount;
-import org.tallystick.contract.Call;
-import org.tallystick.contracts.entitlement.Entitlement;
-import org.tallystick.contract.Event;
 import java.util.Optional;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.model.Amount;
 
 /** The contract that keeps each scheme's {@link Offer}, beside its money in {@link Entitlement}. */
 public final class Offers extends RecordContract {

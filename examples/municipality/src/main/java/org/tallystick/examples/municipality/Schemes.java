@@ -20,7 +20,8 @@ public final class Schemes {
      * @param last the last such day
      * @param hasEnded whether it is closed or past its last day
      */
-    public record SchemeView(Scheme scheme, Offer offer, Plan plan, LocalDate first, LocalDate last, boolean hasEnded) {}
+    public record SchemeView(
+            Scheme scheme, Offer offer, Plan plan, LocalDate first, LocalDate last, boolean hasEnded) {}
 
     private final Kit kit;
 
@@ -51,7 +52,8 @@ public final class Schemes {
     }
 
     private List<SchemeView> endingAfter(Instant time) {
-        String sql = "select name from ledger_entitlement_plans where terms_until_ms > ? order by terms_from_ms desc, name";
+        String sql =
+                "select name from ledger_entitlement_plans where terms_until_ms > ? order by terms_from_ms desc, name";
         return kit.lists().select(sql, row -> new Scheme(row.getString(1)), time.toEpochMilli()).stream()
                 .flatMap(scheme -> find(scheme).stream())
                 .toList();
@@ -60,6 +62,7 @@ public final class Schemes {
     private SchemeView view(Scheme scheme, Offer offer, Plan plan) {
         Instant until = plan.terms().until();
         boolean hasEnded = plan.state() == State.CLOSED || !kit.now().isBefore(until);
-        return new SchemeView(scheme, offer, plan, Town.day(plan.terms().from()), Town.day(until.minusMillis(1)), hasEnded);
+        return new SchemeView(
+                scheme, offer, plan, Town.day(plan.terms().from()), Town.day(until.minusMillis(1)), hasEnded);
     }
 }

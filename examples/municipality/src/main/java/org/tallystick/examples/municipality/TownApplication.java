@@ -1,33 +1,33 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.application.Access;
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.application.Application;
-import org.tallystick.examples.municipality.audit.AuditPart;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.Access;
+import org.tallystick.application.Application;
+import org.tallystick.application.Kit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Pages;
+import org.tallystick.application.signin.StaffSignIn;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.audit.AuditPart;
 import org.tallystick.examples.municipality.families.FamiliesPart;
 import org.tallystick.examples.municipality.figures.FiguresPart;
 import org.tallystick.examples.municipality.holder.HolderPart;
-import org.tallystick.application.Kit;
-import org.tallystick.api.Ledger;
 import org.tallystick.examples.municipality.letters.LettersPart;
-import java.util.List;
-import org.tallystick.application.Operation;
-import org.tallystick.node.NodeApplication.Option;
-import java.util.Optional;
-import org.tallystick.application.Pages;
 import org.tallystick.examples.municipality.paper.PaperPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.examples.municipality.schemes.SchemesPart;
 import org.tallystick.examples.municipality.shops.ShopsPart;
-import org.tallystick.crypto.Signer;
-import org.tallystick.application.signin.StaffSignIn;
-import java.util.stream.Stream;
 import org.tallystick.examples.municipality.till.TillPart;
+import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
 /**
@@ -59,7 +59,13 @@ public final class TownApplication extends Application {
 
     /** The public part of the {@link TownSettings}, whether this is the town's node or the auditor's, and its last block. */
     public record TownFacts(
-            String name, String address, String help, String objections, String publicUrl, boolean isOperator, long height) {}
+            String name,
+            String address,
+            String help,
+            String objections,
+            String publicUrl,
+            boolean isOperator,
+            long height) {}
 
     /** For the service loader. */
     public TownApplication() {}
@@ -126,6 +132,6 @@ public final class TownApplication extends Application {
                 settings.objections(),
                 settings.publicUrl().toString(),
                 town.isOperator(),
- town.kit().ledger().head().height());
+                town.kit().ledger().head().height());
     }
 }

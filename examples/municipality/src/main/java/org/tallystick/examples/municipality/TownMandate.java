@@ -1,21 +1,21 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.model.AccountId;
-import org.tallystick.application.Application;
-import org.tallystick.contract.Call;
-import org.tallystick.application.DossierContract;
-import org.tallystick.contracts.entitlement.Entitlement;
-import org.tallystick.api.Ledger;
 import java.util.List;
-import org.tallystick.application.Mandate;
-import org.tallystick.contract.members.MembersContract;
-import org.tallystick.node.NodeApplication.Option;
-import org.tallystick.model.PublicKey;
-import org.tallystick.application.signin.StaffSignIn;
 import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.Application;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.Mandate;
+import org.tallystick.application.signin.StaffSignIn;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
 /** What the governors give the town, or its auditor, before the application can work. {@code docs/who-can-do-what.md} says why. */
@@ -42,13 +42,17 @@ final class TownMandate {
         String audited = values.text(Application.AUDITS);
         if (!audited.isEmpty()) {
             Call<?> inspect = new AccessContract.Grant(
-                    new AccessContract.Holder(DossierContract.INSPECTOR, service, audited), AccessContract.Terms.UNLIMITED);
-            return Stream.concat(mandate.signIn(signIn, Town.AUDITOR).calls().stream(), Stream.of(inspect)).toList();
+                    new AccessContract.Holder(DossierContract.INSPECTOR, service, audited),
+                    AccessContract.Terms.UNLIMITED);
+            return Stream.concat(mandate.signIn(signIn, Town.AUDITOR).calls().stream(), Stream.of(inspect))
+                    .toList();
         }
         PublicKey auditor = nodeOf(AUDITOR.key(), values, ledger);
         return mandate.signIn(signIn, Town.OFFICER)
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
-                .listedHolders(Stream.concat(holders.stream(), Stream.of(auditor)).distinct().toList())
+                .listedHolders(Stream.concat(holders.stream(), Stream.of(auditor))
+                        .distinct()
+                        .toList())
                 .calls();
     }
 
@@ -64,6 +68,8 @@ final class TownMandate {
                 .map(validator -> validator.node().key())
                 .findFirst()
                 .orElseThrow(() -> values.wrong(
-                        setting, "give one of the organisations " + validators.stream().map(Validator::name).toList()));
+                        setting,
+                        "give one of the organisations "
+                                + validators.stream().map(Validator::name).toList()));
     }
 }

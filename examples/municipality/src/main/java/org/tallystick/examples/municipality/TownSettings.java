@@ -1,14 +1,14 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.application.bank.Iban;
-import java.util.List;
-import org.tallystick.node.NodeSettings;
-import org.tallystick.node.NodeApplication.Option;
-import java.util.Optional;
-import org.tallystick.node.Setting;
-import org.tallystick.node.NodeApplication.Setup;
 import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.node.NodeApplication.Option;
+import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
 
 /**
  * What a town says of itself. At the auditor's node all but the name and the address of the pages can be empty.
@@ -67,7 +67,9 @@ public record TownSettings(
     private static URI pagesOf(NodeSettings settings) {
         String scheme = settings.text(Setting.GATEWAY_KEY_STORE).isEmpty() ? "http://" : "https://";
         String addresses = settings.text(Setting.GATEWAY_ADDRESSES);
-        String gateway = addresses.isEmpty() ? scheme + settings.text(Setting.GATEWAY_LISTEN) : addresses.split("[,\\s]", 2)[0];
+        String gateway = addresses.isEmpty()
+                ? scheme + settings.text(Setting.GATEWAY_LISTEN)
+                : addresses.split("[,\\s]", 2)[0];
         return URI.create(gateway.replaceFirst("/*$", "/app/"));
     }
 }

@@ -1,6 +1,5 @@
 package org.tallystick.node.cli;
 
-import org.tallystick.node.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +24,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.schema.ContractSchema;

@@ -1,34 +1,34 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.model.AccountId;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentsContract;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.DossierContract;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
-import org.tallystick.contract.Call;
-import java.util.stream.Collectors;
-import org.tallystick.application.DossierContract;
-import java.nio.file.Files;
-import org.tallystick.model.Genesis;
-import org.tallystick.api.GenesisFile;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.stream.IntStream;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.KeyFile;
-import org.tallystick.api.Ledger;
-import java.util.List;
-import org.tallystick.node.cluster.LocalCluster;
-import java.util.Map;
-import org.tallystick.node.NodeSettings;
-import java.util.Optional;
-import org.tallystick.model.Parameters;
-import java.nio.file.Path;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownApplication;
-import java.net.URI;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Parameters;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.cluster.LocalCluster;
 
 /** Gives the made-up organisations what {@code docs/run-a-town.md} has real ones make. Every step can be repeated. */
 final class Founding {
@@ -50,7 +50,8 @@ final class Founding {
                 .builtInContracts(AccountsContract.ID, ApprovalsContract.ID, AttachmentsContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
                 .genesis(application::amendGenesis)
-                .genesis(genesis -> genesis.parameters(Parameters.DEFAULT.toBuilder().timeZone(Town.ZONE).build()));
+                .genesis(genesis -> genesis.parameters(
+                        Parameters.DEFAULT.toBuilder().timeZone(Town.ZONE).build()));
         application.contracts().forEach(cluster::contract);
         return cluster.found();
     }
@@ -69,12 +70,15 @@ final class Founding {
         Map<String, String> settings = new HashMap<>(ofNode(cluster, index));
         if (name.equals(MadeUpTown.TOWN) || name.equals(MadeUpTown.AUDITOR)) {
             String before = MadeUpNode.read(home).getProperty("gateway.listen");
-            int port = before == null ? cluster.reservePort() : cluster.reservePort(URI.create("//" + before).getPort());
+            int port = before == null
+                    ? cluster.reservePort()
+                    : cluster.reservePort(URI.create("//" + before).getPort());
             settings.putAll(ofApplication(name, port));
             settings.putAll(name.equals(MadeUpTown.TOWN) ? ofTown() : ofAuditor());
         } else {
             settings.put("projection", "false");
-            settings.put("hold-for", name.equals(MadeUpTown.NEIGHBOUR) ? MadeUpTown.TOWN + "," + MadeUpTown.AUDITOR : "");
+            settings.put(
+                    "hold-for", name.equals(MadeUpTown.NEIGHBOUR) ? MadeUpTown.TOWN + "," + MadeUpTown.AUDITOR : "");
         }
         MadeUpNode.set(home, settings);
         GenesisFile.save(home.resolve("genesis.json"), cluster.genesis());
@@ -93,33 +97,51 @@ final class Founding {
                 .filter(peer -> peer != index)
                 .mapToObj(peer -> "127.0.0.1:" + cluster.address(peer).getPort())
                 .collect(Collectors.joining(","));
-        AccountId governor = AccountCodec.idOf(cluster.governorKey(GOVERNORS.indexOf(cluster.name(index))).publicKey());
+        AccountId governor = AccountCodec.idOf(
+                cluster.governorKey(GOVERNORS.indexOf(cluster.name(index))).publicKey());
         return Map.of(
-                "listen", "127.0.0.1:" + cluster.address(index).getPort(),
-                "peers", peers,
-                "governor", governor.hash().toHex(),
-                "accept-decided-code", "true");
+                "listen",
+                "127.0.0.1:" + cluster.address(index).getPort(),
+                "peers",
+                peers,
+                "governor",
+                governor.hash().toHex(),
+                "accept-decided-code",
+                "true");
     }
 
     private static Map<String, String> ofApplication(String name, int port) {
         return Map.of(
-                "application", TownApplication.NAME,
-                "application.organisation", name,
-                "application.second-holder", MadeUpTown.NEIGHBOUR,
-                "application.town.name", "Kerfstede",
-                "application.sign-in.provider", "made-up",
-                "gateway.listen", "127.0.0.1:" + port,
-                "gateway.work-millis", "10000"); // all made-up people share one address
+                "application",
+                TownApplication.NAME,
+                "application.organisation",
+                name,
+                "application.second-holder",
+                MadeUpTown.NEIGHBOUR,
+                "application.town.name",
+                "Kerfstede",
+                "application.sign-in.provider",
+                "made-up",
+                "gateway.listen",
+                "127.0.0.1:" + port,
+                "gateway.work-millis",
+                "10000"); // all made-up people share one address
     }
 
     private static Map<String, String> ofTown() {
         return Map.of(
-                "application.auditor", MadeUpTown.AUDITOR,
-                "application.town.address", "Marktplein 1, 9999 AA Kerfstede",
-                "application.town.help", "tel. 14\u00a00000, Marktplein\u00a01",
-                "application.town.objections", "Postbus 1, 9999 ZZ Kerfstede",
-                "application.town.iban", MadeUpTown.IBAN,
-                "application.sign-in.made-up-persons", persons(MadeUpTown.OFFICERS, Town.OFFICER));
+                "application.auditor",
+                MadeUpTown.AUDITOR,
+                "application.town.address",
+                "Marktplein 1, 9999 AA Kerfstede",
+                "application.town.help",
+                "tel. 14\u00a00000, Marktplein\u00a01",
+                "application.town.objections",
+                "Postbus 1, 9999 ZZ Kerfstede",
+                "application.town.iban",
+                MadeUpTown.IBAN,
+                "application.sign-in.made-up-persons",
+                persons(MadeUpTown.OFFICERS, Town.OFFICER));
     }
 
     private static Map<String, String> ofAuditor() {
@@ -136,8 +158,10 @@ final class Founding {
     /** Has the governors decide what {@code tallystick propose mandate} would propose for an organisation, unless they have. */
     static void giveMandate(LocalCluster cluster, Ledger ledger, String name, NodeSettings settings) {
         if (!hasMandate(ledger, name)) {
-                List<Call<?>> calls = settings.application().orElseThrow().mandate(settings.applicationValues().orElseThrow(), ledger);
-                cluster.decideThrough(ledger, calls.toArray(Call<?>[]::new));
+            List<Call<?>> calls = settings.application()
+                    .orElseThrow()
+                    .mandate(settings.applicationValues().orElseThrow(), ledger);
+            cluster.decideThrough(ledger, calls.toArray(Call<?>[]::new));
         }
     }
 

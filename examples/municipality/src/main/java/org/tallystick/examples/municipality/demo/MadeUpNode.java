@@ -1,28 +1,28 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.node.cluster.ChildJvm;
-import java.time.Clock;
-import java.util.stream.Collectors;
-import org.tallystick.contract.Contract;
-import java.util.EnumMap;
-import java.nio.file.Files;
 import java.io.IOException;
-import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
-import java.util.List;
-import java.lang.management.ManagementFactory;
-import java.util.Map;
-import org.tallystick.node.NodeSettings;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.Properties;
-import org.tallystick.node.Setting;
-import org.tallystick.projection.SqlProjection;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
 import java.time.ZoneOffset;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.contract.Contract;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.cluster.ChildJvm;
+import org.tallystick.projection.SqlProjection;
 
 /** Opens a node from the settings in its directory as {@code tallystick run} does, but with the town's movable clock. */
 final class MadeUpNode {

@@ -1,47 +1,47 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.examples.municipality.TownApplication.AboutTown;
-import org.tallystick.application.ApplicationClient;
-import java.util.ArrayList;
-import org.tallystick.contract.Call;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.RecordComponent;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.tallystick.contract.Contract;
-import org.tallystick.application.Orders.Draft;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.time.Instant;
-import org.tallystick.api.Ledger;
-import java.util.List;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
-import org.tallystick.node.cluster.LocalCluster;
-import java.time.LocalDate;
 import java.util.function.LongSupplier;
-import org.tallystick.application.signin.MadeUpProvider;
-import java.util.Map;
-import org.tallystick.node.NodeSettings;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import java.nio.file.Path;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.contract.Query;
-import java.lang.reflect.RecordComponent;
-import org.tallystick.node.Setting;
-import org.tallystick.application.KitOperations.ShowSteps;
-import org.tallystick.crypto.Signer;
-import org.tallystick.application.Orders.Standing;
-import org.tallystick.application.KitOperations.StepView;
 import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ShowSteps;
+import org.tallystick.application.KitOperations.StepView;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Standing;
 import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.Query;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TownApplication;
-import java.net.URI;
-import java.io.UncheckedIOException;
-import java.time.ZoneOffset;
+import org.tallystick.examples.municipality.TownApplication.AboutTown;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.cluster.LocalCluster;
 
 /**
  * Four organisations on this machine, each with a node and a directory of the program's kind. It holds the keys of all governors,
@@ -198,7 +198,8 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** Returns when the nodes of foundation, town and auditor, as far as they run, have every block that one of them has now. */
     public void catchUp() {
-        List<LongSupplier> heights = new ArrayList<>(List.of(() -> ledger().head().height()));
+        List<LongSupplier> heights =
+                new ArrayList<>(List.of(() -> ledger().head().height()));
         Stream.of(TOWN, AUDITOR).filter(settings::containsKey).forEach(name -> heights.add(() -> heightAt(name)));
         long highest = heights.stream().mapToLong(LongSupplier::getAsLong).max().orElseThrow();
         heights.forEach(height -> Patience.await("block " + highest, () -> height.getAsLong() >= highest));
@@ -295,7 +296,8 @@ public final class MadeUpTown implements AutoCloseable {
             StaffSession session = sessions.get(name);
             if (session == null || session.until().isBefore(now().plus(SIGN_IN_MARGIN))) {
                 ApplicationClient client = clientAt(organisation, key("staff " + name));
-                session = new StaffSession(client, MadeUpProvider.signIn(client, name).until());
+                session = new StaffSession(
+                        client, MadeUpProvider.signIn(client, name).until());
                 sessions.put(name, session);
             }
             return session.client();

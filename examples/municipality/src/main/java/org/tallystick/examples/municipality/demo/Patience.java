@@ -1,9 +1,9 @@
 package org.tallystick.examples.municipality.demo;
 
-import java.util.function.BooleanSupplier;
 import java.time.Duration;
-import org.tallystick.api.LedgerBusyException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.tallystick.api.LedgerBusyException;
 
 /** Waits for what happens at other nodes. */
 public final class Patience {
@@ -20,7 +20,8 @@ public final class Patience {
     public static void await(String what, BooleanSupplier condition) {
         long began = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - began > LIMIT.toNanos() || Thread.currentThread().isInterrupted()) {
+            if (System.nanoTime() - began > LIMIT.toNanos()
+                    || Thread.currentThread().isInterrupted()) {
                 throw new LedgerBusyException("waited in vain for " + what);
             }
             LockSupport.parkNanos(INTERVAL.toNanos());

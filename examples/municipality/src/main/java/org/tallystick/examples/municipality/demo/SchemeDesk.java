@@ -1,13 +1,13 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
-import org.tallystick.examples.municipality.Offer.Form;
-import java.util.List;
 import java.time.LocalDate;
-import org.tallystick.examples.municipality.Offer;
+import java.util.List;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 
 /** Does over HTTP what the officer's screens for schemes do. */
 public final class SchemeDesk {
@@ -44,6 +44,7 @@ public final class SchemeDesk {
     /** Two officers start a scheme for a year from today: with a million euros, no shops, and no pauses between payments. */
     public static Scheme create(MadeUpTown town, Offer offer) {
         LocalDate today = town.today();
-        return town.carryOut(new CreateScheme(offer, today, today.plusYears(1), BUDGET, PRICE, false, false)).scheme();
+        return town.carryOut(new CreateScheme(offer, today, today.plusYears(1), BUDGET, PRICE, false, false))
+                .scheme();
     }
 }

@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.examples.municipality.shops.ShopsPart.AddSampleShop;
 import java.util.List;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.application.Secrets;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.shops.ShopsPart.AddSampleShop;
 
 /** Makes up shops for tests. */
 public final class Shopkeepers {

@@ -1,22 +1,22 @@
 package org.tallystick.examples.municipality.families;
 
-import org.tallystick.examples.municipality.Address;
-import org.tallystick.application.Application;
-import org.tallystick.examples.municipality.BankAccount;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Dossiers.Edit;
-import org.tallystick.examples.municipality.Household.Guardian;
-import org.tallystick.model.Hash;
-import org.tallystick.examples.municipality.Household;
 import java.util.List;
-import org.tallystick.examples.municipality.Household.Member;
-import org.tallystick.application.Operation;
 import java.util.Optional;
+import org.tallystick.application.Application;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Step;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.application.Orders.Step;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.Hash;
 
 /** What this package adds to the application. */
 public final class FamiliesPart {

@@ -1,33 +1,33 @@
 package org.tallystick.examples.municipality.schemes;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import java.util.ArrayList;
-import org.tallystick.examples.municipality.Business;
-import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
-import org.tallystick.application.Orders.Content;
-import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
-import org.tallystick.examples.municipality.Offers.Describe;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
 import java.util.List;
-import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
-import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
-import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ResumeScheme;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
-import org.tallystick.application.Orders.Step;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Offers.Describe;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.application.WriteRequest;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ResumeScheme;
+import org.tallystick.model.AccountId;
 
 /** Prepares the orders on schemes, and words them for the approver. */
 final class SchemeOrders {
@@ -54,7 +54,8 @@ final class SchemeOrders {
                 .anyMatch(call -> call.scheme().equals(scheme));
         Operation.require(!isAwaited && town.schemes().find(scheme).isEmpty(), "NameTaken");
         List<Step> steps = new ArrayList<>();
-        steps.add(Step.of(new Describe(scheme, wish.offer()), new SetScheme(scheme, terms), new SetState(scheme, State.ACTIVE)));
+        steps.add(Step.of(
+                new Describe(scheme, wish.offer()), new SetScheme(scheme, terms), new SetState(scheme, State.ACTIVE)));
         if (wish.admitKnown()) {
             wish.offer().trades().stream().distinct().forEach(trade -> steps.addAll(admissions(scheme, trade)));
         }
@@ -100,7 +101,8 @@ final class SchemeOrders {
                     .orElseGet(() -> call.scheme().name());
             notes.add(termsNote("schemes.new", title, terms));
             if (terms.rules().measure() == Measure.USES) {
-                notes.add(Note.of("schemes.price", "priceCents", terms.rules().price().units()));
+                notes.add(Note.of(
+                        "schemes.price", "priceCents", terms.rules().price().units()));
             }
             if (terms.rules().pause().isZero() && !terms.rules().claims()) {
                 notes.add(Note.warning("schemes.repeatsUnguarded"));
@@ -129,7 +131,8 @@ final class SchemeOrders {
             town.schemes()
                     .find(call.scheme())
                     .filter(view -> !order.summary().state().hasEnded())
-                    .ifPresent(view -> notes.add(termsNote("schemes.present", view.offer().title(), view.plan().terms())));
+                    .ifPresent(view -> notes.add(termsNote(
+                            "schemes.present", view.offer().title(), view.plan().terms())));
         }
         return notes;
     }
@@ -137,10 +140,14 @@ final class SchemeOrders {
     private static Note termsNote(String key, String title, Terms terms) {
         return Note.of(
                 key,
-                "title", title,
-                "budgetCents", terms.budget().units(),
-                "firstDay", Town.day(terms.from()).toString(),
-                "lastDay", Town.day(terms.until().minusMillis(1)).toString());
+                "title",
+                title,
+                "budgetCents",
+                terms.budget().units(),
+                "firstDay",
+                Town.day(terms.from()).toString(),
+                "lastDay",
+                Town.day(terms.until().minusMillis(1)).toString());
     }
 
     private String titleOf(Scheme scheme) {

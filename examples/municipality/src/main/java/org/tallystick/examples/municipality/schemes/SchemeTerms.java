@@ -1,21 +1,21 @@
 package org.tallystick.examples.municipality.schemes;
 
-import org.tallystick.model.Amount;
-import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import java.text.Normalizer;
 import java.time.Duration;
-import org.tallystick.examples.municipality.Offer.Form;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Locale;
-import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
-import java.text.Normalizer;
-import org.tallystick.examples.municipality.Offer;
 import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
 import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.model.Amount;
 
 /** Checks what an officer has typed of a scheme, and makes its name and terms. Methods refuse the operation with a reason. */
 final class SchemeTerms {
@@ -52,8 +52,10 @@ final class SchemeTerms {
         boolean countsUses = offer.form() == Form.USES;
         Measure measure = countsUses ? Measure.USES : Measure.MONEY;
         long price = countsUses ? wish.price() : 1;
-        long highest = Math.max(offer.amount().units().units(), offer.olderAmount().units().units());
-        boolean isInMeasure = offer.amount().measure() == measure && offer.olderAmount().measure() == measure;
+        long highest = Math.max(
+                offer.amount().units().units(), offer.olderAmount().units().units());
+        boolean isInMeasure =
+                offer.amount().measure() == measure && offer.olderAmount().measure() == measure;
         Operation.require(isInMeasure && price > 0 && highest > 0, "BadBudget");
         Operation.require(wish.budget() <= MAX_CENTS && highest <= wish.budget() / price, "BadBudget");
 

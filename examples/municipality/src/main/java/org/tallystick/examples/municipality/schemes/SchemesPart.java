@@ -1,20 +1,20 @@
 package org.tallystick.examples.municipality.schemes;
 
-import org.tallystick.application.Access;
-import org.tallystick.model.Amount;
-import org.tallystick.application.Application;
-import org.tallystick.application.Orders.Draft;
-import java.util.List;
 import java.time.LocalDate;
-import org.tallystick.examples.municipality.Offer;
-import org.tallystick.application.Operation;
+import java.util.List;
 import java.util.Optional;
+import org.tallystick.application.Access;
+import org.tallystick.application.Application;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
 import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
-import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.Amount;
 
 /** The operations on schemes. One officer can pause a scheme; all else is an order. */
 public final class SchemesPart {
@@ -47,7 +47,13 @@ public final class SchemesPart {
      * @param guardsRepeats whether a payment that follows another within seconds is refused or held
      */
     public record CreateScheme(
-            Offer offer, LocalDate first, LocalDate last, long budget, long price, boolean admitKnown, boolean guardsRepeats)
+            Offer offer,
+            LocalDate first,
+            LocalDate last,
+            long budget,
+            long price,
+            boolean admitKnown,
+            boolean guardsRepeats)
             implements Operation.Write<NewScheme> {}
 
     /** The name that the scheme will have, and its order. */
@@ -83,7 +89,8 @@ public final class SchemesPart {
         application.act(
                 PauseScheme.class,
                 Town.OFFICERS,
-                (pause, request) -> request.call(new Pause(town.schemes().get(pause.scheme()).scheme())));
+                (pause, request) -> request.call(
+                        new Pause(town.schemes().get(pause.scheme()).scheme())));
     }
 
     private static List<ListedScheme> listed(Town town, Request request) {

@@ -1,29 +1,31 @@
 package org.tallystick.examples.municipality.schemes;
 
-import org.tallystick.model.Amount;
-import org.tallystick.application.ApplicationClient;
-import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
-import org.tallystick.model.Hash;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ListedScheme;
-import java.time.LocalDate;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.application.Orders.Note;
-import org.tallystick.examples.municipality.schemes.SchemesPart.PauseScheme;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ResumeScheme;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.examples.municipality.SharedTown;
-import org.tallystick.application.KitOperations.ShowOrder;
-import org.tallystick.contracts.entitlement.SchemeRecords.State;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import java.time.LocalDate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListedScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.PauseScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ResumeScheme;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
 @Timeout(300)
 class SchemesIT {
     private final MadeUpTown town = SharedTown.get();
@@ -55,10 +57,12 @@ class SchemesIT {
 
         assertThat(listed(scheme).last()).isEqualTo(later);
         assertThat(listed(scheme).plan().orElseThrow().terms().budget()).isEqualTo(Amount.of(200_000_000));
-        await().ignoreExceptions().untilAsserted(() -> assertThat(
-                        town.auditor().call(new ShowOrder(order.draftOrder())).notes())
-                .extracting(Note::key)
-                .containsExactly("schemes.extended"));
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(town.auditor()
+                                .call(new ShowOrder(order.draftOrder()))
+                                .notes())
+                        .extracting(Note::key)
+                        .containsExactly("schemes.extended"));
     }
 
     @Test
@@ -67,7 +71,9 @@ class SchemesIT {
         assertRefused(() -> SchemeDesk.create(town, SchemeDesk.budget("éénmalig")), "NameTaken");
 
         ApplicationClient stranger = town.client(town.key("stranger of schemes"));
-        assertThat(stranger.call(new ListSchemes())).isNotEmpty().allMatch(listed -> listed.plan().isEmpty());
+        assertThat(stranger.call(new ListSchemes()))
+                .isNotEmpty()
+                .allMatch(listed -> listed.plan().isEmpty());
         assertRefused(() -> stranger.call(new PauseScheme(scheme)), "NotAllowed");
     }
 
@@ -81,6 +87,7 @@ class SchemesIT {
     private static void assertRefused(Runnable operation, String reason) {
         assertThatThrownBy(operation::run)
                 .isInstanceOfSatisfying(
-                        OperationRejectedException.class, refusal -> assertThat(refusal.getMessage()).isEqualTo(reason));
+                        OperationRejectedException.class,
+                        refusal -> assertThat(refusal.getMessage()).isEqualTo(reason));
     }
 }
