@@ -20,10 +20,28 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
+import org.tallystick.contracts.entitlement.RightRecords.Issue;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.Join;
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.claims.SchoolCosts;
@@ -105,16 +123,15 @@ final class RandomPlay {
     /** What the governors decide before the play: a scheme, its shop, and a right for each person, with the officer's letter. */
     List<Call<?>> entitlementSetUp() {
         var governors = new AccessContract.Holder(Entitlement.ISSUER, GovernanceContract.ACCOUNT, SCHEME.name());
-        var rules = Entitlement.Rules.money().withPauses(Duration.ZERO, Duration.ZERO);
+        var rules = Rules.money().withPauses(Duration.ZERO, Duration.ZERO);
         List<Call<?>> calls = new ArrayList<>(List.of(
                 new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
-                new Entitlement.SetScheme(
-                        SCHEME, new Entitlement.Terms(start, end(), Amount.of(1_000_000), Amount.of(9_000), rules)),
+                new SetScheme(SCHEME, new Terms(start, end(), Amount.of(1_000_000), Amount.of(9_000), rules)),
                 describing(SCHEME),
-                new Entitlement.SetState(SCHEME, Entitlement.State.ACTIVE),
-                new Entitlement.Admit(SCHEME, id(shop), List.of(PRODUCT))));
+                new SetState(SCHEME, State.ACTIVE),
+                new Admit(SCHEME, id(shop), List.of(PRODUCT))));
         for (PrivateKey person : people) {
-            calls.add(new Entitlement.Issue(SCHEME, rightOf(person), Quantity.cents(9_000), List.of(id(officer))));
+            calls.add(new Issue(SCHEME, rightOf(person), Quantity.cents(9_000), List.of(id(officer))));
         }
         return calls;
     }
@@ -122,21 +139,21 @@ final class RandomPlay {
     private List<Move> entitlementMoves() {
         PrivateKey holder = person();
         Instant soon = ledger.now().plus(Duration.ofMinutes(10));
-        var key = sign(holder, new Entitlement.Possession(rightOf(holder), Entitlement.Medium.PHONE, -1, soon));
-        var activation = new Entitlement.Instruction(new Entitlement.Activate(key), round, soon);
+        var key = sign(holder, new Possession(rightOf(holder), Medium.PHONE, -1, soon));
+        var activation = new Instruction(new Activate(key), round, soon);
         return List.of(
-                new Move(person(), new Entitlement.Relay(sign(officer, activation))),
-                new Move(mostly(shop), new Entitlement.Join(SCHEME)),
-                new Move(shop, sale(Entitlement.Mode.RESERVATION, 2 * round, soon)),
-                new Move(shop, sale(Entitlement.Mode.UP_TO, 2 * round + 1, soon)),
-                new Move(shop, new Entitlement.Cancel(paymentOf(2 * round - 2))),
-                new Move(shop, new Entitlement.Refund(paymentOf(2 * round - 1), Quantity.cents(random.nextInt(90)))));
+                new Move(person(), new Relay(sign(officer, activation))),
+                new Move(mostly(shop), new Join(SCHEME)),
+                new Move(shop, sale(Mode.RESERVATION, 2 * round, soon)),
+                new Move(shop, sale(Mode.UP_TO, 2 * round + 1, soon)),
+                new Move(shop, new Cancel(paymentOf(2 * round - 2))),
+                new Move(shop, new Refund(paymentOf(2 * round - 1), Quantity.cents(random.nextInt(90)))));
     }
 
-    private Call<?> sale(Entitlement.Mode mode, long number, Instant validUntil) {
+    private Call<?> sale(Mode mode, long number, Instant validUntil) {
         Quantity amount = Quantity.cents(random.nextInt(300));
-        var pass = new Entitlement.Pass(mode, Optional.of(id(shop)), PRODUCT, amount, number, validUntil);
-        return Entitlement.Pay.of(sign(buyerOf(number), pass));
+        var pass = new Pass(mode, Optional.of(id(shop)), PRODUCT, amount, number, validUntil);
+        return Pay.of(sign(buyerOf(number), pass));
     }
 
     private static AccountId rightOf(PrivateKey person) {

@@ -43,13 +43,10 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
-import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
-import org.tallystick.contract.Signed;
-import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.Change;
@@ -61,36 +58,18 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.entitlement.Entitlement;
-import org.tallystick.contracts.entitlement.HolderRecords.Activate;
-import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
-import org.tallystick.contracts.entitlement.HolderRecords.Relay;
-import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
 import org.tallystick.contracts.entitlement.PaymentRecords.Due;
-import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
-import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
-import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
-import org.tallystick.contracts.entitlement.RightRecords.Issue;
-import org.tallystick.contracts.entitlement.RightRecords.Medium;
-import org.tallystick.contracts.entitlement.RightRecords.Possession;
-import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
-import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
-import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.Spendable;
-import org.tallystick.contracts.entitlement.SchemeRecords.State;
-import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
@@ -420,38 +399,6 @@ class GovernedLedgerIT {
                 .isEqualTo(keys);
     }
 
-    /** Starts a scheme in which a shop holds a reservation. */
-    private PaymentId reserve(AccountClient shop) {
-        AccountId right = new AccountId(Hash.ZERO);
-        PrivateKey letter = newKey();
-        PrivateKey phone = newKey();
-        Instant now = cluster.node(0).now().truncatedTo(ChronoUnit.SECONDS);
-        Instant soon = now.plus(Duration.ofMinutes(10));
-        Amount all = Amount.of(30_000);
-        var governors = new AccessContract.Holder(Entitlement.ISSUER, GovernanceContract.ACCOUNT, "delft");
-        cluster.decide(
-                new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
-                new SetScheme(
-                        SCHEME, new Terms(Instant.EPOCH, now.plus(Duration.ofDays(365)), all, all, Rules.money())),
-                new SetState(SCHEME, State.ACTIVE),
-                new Admit(SCHEME, shop.id(), List.of()),
-                new Issue(SCHEME, right, Quantity.cents(30_000), List.of(AccountCodec.idOf(letter.publicKey()))));
-        Activate activate = new Activate(sign(phone, new Possession(right, Medium.PHONE, 0, soon)));
-        call(shop, new Relay(sign(letter, new Instruction(activate, 0, soon))));
-        Pass pass = new Pass(
-                Mode.RESERVATION, Optional.of(shop.id()), new Product("bicycle"), Quantity.cents(9_000), 1, soon);
-        Pay pay = Pay.of(sign(phone, pass));
-        assertThat(call(shop, pay)).isEqualTo(Booking.RESERVED);
-        return pay.id();
-    }
-
-    private <T extends Statement> Signed<T> sign(PrivateKey key, T statement) {
-        Ledger ledger = cluster.node(0);
-        return ledger.state()
-                .codec(statement.getClass())
-                .sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
-    }
-
     @Test
     void twoOrganisationsStopAContractAndRefundsGoOn() throws Exception {
         found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
@@ -459,7 +406,7 @@ class GovernedLedgerIT {
         AccountClient shop = newAccount(1);
         AccountClient ofDelft = newAccount(0);
         AccountClient ofLeiden = newAccount(1);
-        PaymentId payment = reserve(shop);
+        PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);
         cluster.decide(
                 new Confirm(payment),
                 grant(AccessContract.STOPPER, ofDelft, "delft"),
@@ -494,7 +441,7 @@ class GovernedLedgerIT {
         found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
         daysLater(0);
         AccountClient shop = newAccount(1);
-        PaymentId payment = reserve(shop);
+        PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);
         daysLater(15);
         Queue<CallResult<?>> log = new ConcurrentLinkedQueue<>();
         List<Keeper> keepers = new ArrayList<>();
