@@ -33,6 +33,7 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
@@ -97,6 +98,11 @@ public final class KitFixture implements AutoCloseable {
     /** Starts all nodes, and has the governor decide each organisation's mandate. The first one's may be amended. */
     public KitFixture open(UnaryOperator<Mandate> amend) {
         IntStream.range(0, cluster.size()).forEach(this::start);
+        for (int node = 1; node < cluster.size(); node++) {
+            decide(List.of(
+                    new MembersContract.AdmitOrganisation(cluster.name(node)),
+                    new MembersContract.AdmitNode(cluster.name(node), cluster.identity(node).nodeId())));
+        }
         List<PublicKey> holders = IntStream.range(0, cluster.size())
                 .mapToObj(node -> cluster.identity(node).nodeId().key())
                 .toList();

@@ -52,7 +52,7 @@ import org.tallystick.model.Hash;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StaffSignInTest {
     private static final int TOWN = 0;
-    private static final int AUDITOR = 0;
+    private static final int AUDITOR = 1;
     private static final Operation<?> FOR_STAFF = new ListStaff(false);
 
     private volatile MadeUpProvider persons = new MadeUpProvider().with("Head", "heads");
@@ -107,7 +107,7 @@ class StaffSignInTest {
 
     @BeforeAll
     void open(@TempDir Path directory) {
-        nodes = new KitFixture(directory, () -> new Defined(this::define), "Assen");
+        nodes = new KitFixture(directory, () -> new Defined(this::define), "Assen", "Audit");
         nodes.open(UnaryOperator.identity());
     }
 
@@ -198,6 +198,8 @@ class StaffSignInTest {
         List<PastSignIn> signIns = auditor.call(new ListSignIns(true, cor.person()));
         assertThat(signIns).extracting(PastSignIn::key).containsExactly(office.account(), home.account());
         assertThat(signIns).extracting(past -> past.revokedAt().isPresent()).containsExactly(false, true);
+        assertThat(town.hasRole(auditor.account(), "auditor")).isFalse();
+        assertRefused(auditor, new ShutOut(cor.person(), 1), "NotFound");
     }
 
     @Test
