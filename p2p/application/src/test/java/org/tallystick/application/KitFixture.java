@@ -101,7 +101,8 @@ public final class KitFixture implements AutoCloseable {
         for (int node = 1; node < cluster.size(); node++) {
             decide(List.of(
                     new MembersContract.AdmitOrganisation(cluster.name(node)),
-                    new MembersContract.AdmitNode(cluster.name(node), cluster.identity(node).nodeId())));
+                    new MembersContract.AdmitNode(
+                            cluster.name(node), cluster.identity(node).nodeId())));
         }
         List<PublicKey> holders = IntStream.range(0, cluster.size())
                 .mapToObj(node -> cluster.identity(node).nodeId().key())
