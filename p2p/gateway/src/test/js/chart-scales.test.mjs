@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { labelledColumns, stretchesOf, ticksFor } from '#gateway/js/page/chart-scales.js';
+import { labelledColumns, stretchesOf, ticksFor, withoutZeroCents } from '#gateway/js/page/chart-scales.js';
 
 test('ticks are round, include zero and cover all values', () => {
   assert.deepEqual(ticksFor([120, 730, null]), [0, 200, 400, 600, 800]);
@@ -22,4 +22,10 @@ test('labels are thinned out evenly', () => {
   assert.deepEqual(labelledColumns(3, 6), [0, 1, 2]);
   assert.deepEqual(labelledColumns(13, 6), [0, 3, 6, 9, 12]);
   assert.deepEqual(labelledColumns(0, 6), []);
+});
+
+test('an axis drops its cents only if no label has any', () => {
+  assert.deepEqual(withoutZeroCents(['€0.00', '€1,000.00']), ['€0', '€1,000']);
+  assert.deepEqual(withoutZeroCents(['€0.00', '€0.50']), ['€0.00', '€0.50']);
+  assert.deepEqual(withoutZeroCents(['1.000']), ['1.000']);
 });

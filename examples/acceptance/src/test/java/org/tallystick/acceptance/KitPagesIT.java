@@ -92,11 +92,12 @@ class KitPagesIT extends InBrowser {
             changeAMember(anna, bram);
             rejectAlteredCalls(anna, bram);
             readTheJournal(anna, bram);
-            activate(printLetters(anna, bram));
+            Page phone = activate(printLetters(anna, bram));
             lookAtCharts(anna, bram);
             refuseABrowserWithoutStorage();
-            List.copyOf(browser.contexts()).forEach(context -> context.close());
             cluster.stopAll();
+            phone.reload();
+            see(phone, "Code uit uw brief");
         } catch (TimeoutError e) {
             List<String> shown = browser.contexts().stream()
                     .map(context -> context.pages().get(0).innerText("body"))
@@ -155,6 +156,7 @@ class KitPagesIT extends InBrowser {
 
     private static void follow(Page page, String link) {
         page.locator("a", new Page.LocatorOptions().setHasText(link)).first().click();
+        page.waitForSelector("main:not([aria-busy])");
     }
 
     private Page staff(String name, String language, int width, String script) {
@@ -247,16 +249,15 @@ class KitPagesIT extends InBrowser {
     private void readTheJournal(Page anna, Page bram) throws IOException {
         follow(anna, "Approvals");
         see(anna, "Rejected");
-        inspect(anna, "kit-approvals-en");
         follow(anna, "Journal");
         anna.waitForSelector(".journal td");
-        inspect(anna, "kit-journal-en");
         anna.selectOption("[name=operation]", "ChangeMember");
         press(anna, "Show");
         see(anna, "Clear the filters");
         assertThat(anna.locator("td[data-head=Who]").allTextContents()).containsExactly("Anna Smit", "Anna Smit");
         anna.locator("td summary").last().click();
         see(anna, "NL02ABNA0123456789");
+        see(anna, "This version counts now.");
         inspect(anna, "kit-journal-change-en");
         bram.navigate(anna.url());
         bram.locator("td summary").last().click();
@@ -288,7 +289,7 @@ class KitPagesIT extends InBrowser {
         return codes.get(0);
     }
 
-    private void activate(String code) throws IOException {
+    private Page activate(String code) throws IOException {
         Page phone = visitor("nl", PHONE, address + "#/?code=" + code.substring(1));
         assertThat(phone.url()).doesNotContain("code");
         press(phone, "Begin");
@@ -304,9 +305,7 @@ class KitPagesIT extends InBrowser {
 
         phone.evaluate("async () => (await import('./kit/kit.js')).installForOfflineUse()");
         phone.evaluate("async () => void (await navigator.serviceWorker.ready)");
-        phone.context().setOffline(true);
-        phone.reload();
-        see(phone, "Code uit uw brief");
+        return phone;
     }
 
     private void lookAtCharts(Page anna, Page bram) throws IOException {
@@ -315,7 +314,6 @@ class KitPagesIT extends InBrowser {
         inspect(bram, "kit-charts-nl");
         follow(anna, "Use");
         anna.waitForSelector(".chart");
-        inspect(anna, "kit-charts-en");
         anna.getByText("Show as a table").first().click();
         assertThat(anna.locator(".chart.line td").last().innerText()).isEqualTo("€5,200.00 (€4,400.00 – €5,900.00)");
     }

@@ -53,8 +53,8 @@ export function formatsIn(chosen) {
     formatMoment: dateFormatter(locale, { dateStyle: 'medium', timeStyle: 'short' }),
     /** Such as "March 2027". */
     formatMonth: dateFormatter(locale, { month: 'long', year: 'numeric' }),
-    /** Such as "Mar 27", for the axis of a chart. */
-    formatShortMonth: dateFormatter(locale, { month: 'short', year: '2-digit' }),
+    /** Such as "Mar 2027", for the axis of a chart. */
+    formatShortMonth: dateFormatter(locale, { month: 'short', year: 'numeric' }),
     /** @type {(cents: number | string) => string} such as "€1,250.00" */
     formatMoney: (cents) => formatCents(cents, { style: 'currency', currency: settings.currency }),
     /** @type {(cents: number | string) => string} such as "1250.00", for a field or a spreadsheet */

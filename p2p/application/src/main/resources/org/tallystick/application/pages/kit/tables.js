@@ -92,7 +92,8 @@ export function dataTable({ name, columns, rows, empty = t('table.empty'), pageS
     }
   }
 
-  const head = headings(columns, (valueOf, descending) => {
+  const sortable = rows.length > 1 ? columns : columns.map(({ value, ...column }) => column);
+  const head = headings(sortable, (valueOf, descending) => {
     sorted = sortRows(rows, valueOf, descending);
     turnTo(0);
   });

@@ -62,3 +62,13 @@ export function labelledColumns(columns, maxLabels) {
   const stride = Math.max(1, Math.ceil(columns / maxLabels));
   return Array.from({ length: Math.ceil(columns / stride) }, (_, index) => index * stride);
 }
+
+/**
+ * Shortens the labels of an axis if all are whole amounts of money.
+ * @param {string[]} labels
+ * @returns {string[]}
+ */
+export function withoutZeroCents(labels) {
+  const zeroCents = /[.,]00$/;
+  return labels.every((label) => zeroCents.test(label)) ? labels.map((label) => label.replace(zeroCents, '')) : labels;
+}

@@ -1,7 +1,7 @@
 // Line and bar charts. Only the marks are SVG, stretched to the width that there is; all text is HTML, so it stays
 // legible on a phone. Series differ in their dashes as well as their colours, and each chart has its figures as a table.
 import { language } from '../../words.js';
-import { isMeasured, labelledColumns, stretchesOf, ticksFor } from './chart-scales.js';
+import { isMeasured, labelledColumns, stretchesOf, ticksFor, withoutZeroCents } from './chart-scales.js';
 import { disclosure, el, table } from './elements.js';
 import { t } from './texts.js';
 
@@ -132,7 +132,7 @@ function figure(chart, kind, marksOf) {
     ...(limit ? [level('stroke limit', limit.value)] : []),
     ...labels.map((_, column) => tooltip(chart, column, columnWidth)),
   );
-  const tickLabels = ticks.map((tick) => el('span', format(tick)));
+  const tickLabels = withoutZeroCents(ticks.map((tick) => format(tick))).map((text) => el('span', text));
   return el(
     `figure.chart.${kind}`,
     summary && el('figcaption', summary),

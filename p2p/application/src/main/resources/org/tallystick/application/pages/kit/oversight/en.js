@@ -59,6 +59,11 @@ export default {
   'change.PRIVATE': 'Only the organisation itself can read what this file holds.',
   'change.ERASED': 'What this file held has been erased.',
 
+  'stage.DRAFT': 'This is a draft. It has not been approved, and does not count.',
+  'stage.CURRENT': 'This version counts now.',
+  'stage.REPLACED': 'This version has counted, and was replaced later.',
+  'stage.DISCARDED': 'This draft has never counted.',
+
   'journal.title': 'Journal',
   'journal.intro': 'Who did what, and who saw which file.',
   'journal.who': 'Who',

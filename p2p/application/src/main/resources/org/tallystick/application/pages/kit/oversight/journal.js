@@ -144,6 +144,14 @@ function touchedDossiers({ dossiers, dossierCount }) {
 }
 
 /**
+ * A version that was filed need not have counted: its order may be waiting, or rejected.
+ * @param {import('./parts.js').VersionChange} change
+ */
+function changeWithStage(change) {
+  return [versionChange(change), el('p.soft', t(`stage.${change.stage}`))];
+}
+
+/**
  * A change is fetched only when the reader opens it, since looking at it is itself a reading of the dossier.
  * @param {Touch} touch
  */
@@ -155,7 +163,8 @@ function touchedDossier({ id, version }) {
   const place = el('div');
   const summary = t('journal.filedVersion', { id: shortId(id), version });
   const details = disclosure(summary, place, link(path, t('journal.aboutFile')));
-  const load = async () => fill(place, await read('ShowChange', { dossier: id, version }).then(versionChange, explain));
+  const load = async () =>
+    fill(place, await read('ShowChange', { dossier: id, version }).then(changeWithStage, explain));
   details.addEventListener('toggle', load, { once: true });
   return details;
 }

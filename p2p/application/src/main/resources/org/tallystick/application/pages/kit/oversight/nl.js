@@ -59,6 +59,11 @@ export default {
   'change.PRIVATE': 'Alleen de organisatie zelf kan lezen wat in dit dossier staat.',
   'change.ERASED': 'Wat in dit dossier stond, is gewist.',
 
+  'stage.DRAFT': 'Dit is een concept. Het is niet goedgekeurd, en geldt niet.',
+  'stage.CURRENT': 'Deze versie geldt nu.',
+  'stage.REPLACED': 'Deze versie heeft gegolden, en is later vervangen.',
+  'stage.DISCARDED': 'Dit concept heeft nooit gegolden.',
+
   'journal.title': 'Logboek',
   'journal.intro': 'Wie wat heeft gedaan, en wie welk dossier heeft ingezien.',
   'journal.who': 'Wie',

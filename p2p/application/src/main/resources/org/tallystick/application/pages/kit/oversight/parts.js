@@ -12,6 +12,7 @@ import { t } from './texts.js';
  * @typedef {object} VersionChange
  * @property {string} dossier
  * @property {number} version
+ * @property {'DRAFT' | 'CURRENT' | 'REPLACED' | 'DISCARDED'} stage
  * @property {'SHOWN' | 'PRIVATE' | 'ERASED'} visibility
  * @property {string} [kind]
  * @property {string} [title]
@@ -52,10 +53,14 @@ export function stateBadge(summary) {
  * @param {VersionChange} change the answer of `ShowChange`
  * @returns {Child}
  */
-export function versionChange({ visibility, kind, title, isNew, fields }) {
+export function versionChange({ dossier, visibility, kind, title, isNew, fields }) {
   const heading = el(
     'p',
-    el('b', wordsFor('dossier', kind) ?? kind ?? t('change.file'), title && [': ', el('bdi', title)]),
+    el(
+      'b',
+      wordsFor('dossier', kind) ?? kind ?? t('change.file'),
+      title ? [': ', el('bdi', title)] : ` ${shortId(dossier)}`,
+    ),
     ' ',
     isNew ? badge('good', t('change.new')) : badge('warn', t('change.changed')),
   );
