@@ -43,6 +43,13 @@ public abstract class Application implements NodeApplication {
         /** Prepares and carries out a kind of order. The holders of its roles see all orders. */
         void order(Orders.OrderKind kind);
 
+        /**
+         * Adds an index to a table of the projection. It is made before the first list is read.
+         *
+         * @param columns in lower case, each perhaps followed by {@code " desc"}
+         */
+        void index(String table, String... columns);
+
         /** Lets the staff with these roles see all orders and the journal. */
         void oversight(String... roles);
 

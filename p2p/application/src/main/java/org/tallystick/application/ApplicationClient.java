@@ -20,9 +20,11 @@ import org.tallystick.application.KitOperations.SubmitApproval;
 import org.tallystick.application.KitOperations.SubmitOrder;
 import org.tallystick.application.KitOperations.SubmitRejection;
 import org.tallystick.application.internal.OperationSender;
+import org.tallystick.application.internal.TransactionSender;
 import org.tallystick.application.internal.TypedJson;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
@@ -50,6 +52,7 @@ public final class ApplicationClient {
     private final AccountId account;
     private final Clock clock;
     private final OperationSender sender;
+    private final TransactionSender transactions;
     private final ContractCodec intents = new DossierContract().codec();
     private final ContractCodec approvals = new ApprovalsContract().codec();
     private volatile String organisation;
@@ -67,6 +70,7 @@ public final class ApplicationClient {
         this.clock = clock;
         this.sender = new OperationSender(
                 gateway, clock, until -> ReaderStatement.sign(chainId, gateway, account, until, key));
+        this.transactions = new TransactionSender(sender, chainId, key);
     }
 
     /** The account of the key. */
@@ -79,6 +83,17 @@ public final class ApplicationClient {
         return operation instanceof Operation.Write<R> write
                 ? send(write, sign(write))
                 : exchange(operation, operation);
+    }
+
+    /**
+     * Makes a call in a transaction of the key's own account, and returns when that is final. Two clients of one key must not do
+     * this at the same time.
+     *
+     * @return the call's answer as plain JSON: a map, list, text, number or boolean; empty if it has none
+     * @throws OperationRejectedException also for a revert, with its code and fields
+     */
+    public Optional<Object> transact(ContractCodec contract, Call<?> call) {
+        return transactions.send(contract, call);
     }
 
     /** Signs a write without sending it, for a program that stores it first. It is valid for five minutes. */

@@ -1,6 +1,7 @@
 package org.tallystick.application;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Registers the handlers of operations. Handlers run on threads of the kit, up to 64 at once, and may block. Each method throws
@@ -23,6 +24,13 @@ public interface Operations {
 
     /** Registers a read. Its handler gets nothing with which it could write. */
     <R, O extends Operation.Read<R>> void read(Class<O> type, Access access, Handler<O, Request, R> handler);
+
+    /**
+     * Registers a read that waits for something, and holds no thread meanwhile: a long poll. The handler must complete its future
+     * within the gateway's timeout, and bound how many it keeps. The {@link Request} ends when the handler returns.
+     */
+    <R, O extends Operation.Read<R>> void readLater(
+            Class<O> type, Access access, Handler<O, Request, CompletableFuture<R>> handler);
 
     /** Registers a write. */
     <R, O extends Operation.Write<R>> void write(Class<O> type, Access access, Handler<O, WriteRequest, R> handler);

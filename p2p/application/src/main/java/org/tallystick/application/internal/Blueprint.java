@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application;
@@ -16,6 +17,7 @@ import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
+import org.tallystick.application.Operations.Handler;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Pages;
 import org.tallystick.application.Request;
@@ -51,6 +53,12 @@ final class Blueprint implements Application.Definition {
 
     @Override
     public <R, O extends Operation.Read<R>> void read(Class<O> type, Access access, Handler<O, Request, R> handler) {
+        add(type, false, access, (operation, request) -> handler.handle(type.cast(operation), request));
+    }
+
+    @Override
+    public <R, O extends Operation.Read<R>> void readLater(
+            Class<O> type, Access access, Handler<O, Request, CompletableFuture<R>> handler) {
         add(type, false, access, (operation, request) -> handler.handle(type.cast(operation), request));
     }
 
@@ -92,6 +100,12 @@ final class Blueprint implements Application.Definition {
         requireOpen();
         kit.add(kind);
         orderRoles.addAll(List.of(kind.role(), kind.approverRole()));
+    }
+
+    @Override
+    public void index(String table, String... columns) {
+        requireOpen();
+        kit.lists().index(table, List.of(columns));
     }
 
     @Override

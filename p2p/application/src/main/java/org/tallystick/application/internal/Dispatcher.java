@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
@@ -63,7 +64,7 @@ final class Dispatcher {
         return recent;
     }
 
-    /** The future is complete, unless this repeats a write that still runs. Throws what the gateway can send as it is. */
+    /** The future is complete, unless this is a long poll or repeats a write that still runs. Throws what the gateway can send as it is. */
     CompletableFuture<Bytes> answer(Registered operation, AccountId account, Bytes json) {
         if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
             throw new LedgerBusyException("the node is not in step with the others");
@@ -74,14 +75,14 @@ final class Dispatcher {
         }
         admit(operation, caller);
         Object asked = parse(operation.type(), json.toUtf8());
-        return CompletableFuture.completedFuture(guarded(operation, caller, () -> {
+        return guarded(operation, caller, () -> {
             Set<Hash> seen = new LinkedHashSet<>();
-            Bytes answer = run(operation, asked, caller, seen);
+            CompletableFuture<Bytes> answer = run(operation, asked, caller, seen);
             if (caller.isStaff()) {
                 readings.enter(account, operation.name(), seen);
             }
             return answer;
-        }));
+        });
     }
 
     private void admit(Registered operation, Caller caller) {
@@ -148,7 +149,8 @@ final class Dispatcher {
         Transactions transactions = new Transactions(
                 kit.link(), Optional.of(caller.isStaff() ? entry : () -> markOf(id, signed.statement())));
         Filer filer = new Filer(transactions, caller.person().map(person -> id), !caller.isStaff());
-        Bytes answer = run(operation, asked, new SignedRequest(kit, caller, filer), seen);
+        Bytes answer = run(operation, asked, new SignedRequest(kit, caller, filer), seen)
+                .join();
         if (caller.isStaff()) {
             transactions.send(List.of());
             named.forEach(seen::remove);
@@ -157,14 +159,28 @@ final class Dispatcher {
         return answer;
     }
 
-    private Bytes run(Registered operation, Object asked, Request request, Set<Hash> seen) {
+    /** The future is complete, unless the handler is that of a long poll. */
+    private CompletableFuture<Bytes> run(Registered operation, Object asked, Request request, Set<Hash> seen) {
         return kit.seen().into(seen, () -> {
             try {
-                return Bytes.utf8(TypedJson.write(operation.handler().handle(asked, request)));
+                Object answer = operation.handler().handle(asked, request);
+                return answer instanceof CompletableFuture<?> later
+                        ? later.handle((value, fault) -> jsonOf(operation, value, fault))
+                        : CompletableFuture.completedFuture(Bytes.utf8(TypedJson.write(answer)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
+    }
+
+    private static Bytes jsonOf(Registered operation, Object answer, Throwable fault) {
+        if (fault != null) {
+            throw Faults.forCaller(
+                    operation.name(),
+                    fault instanceof RuntimeException known ? known : new CompletionException(fault),
+                    false);
+        }
+        return Bytes.utf8(TypedJson.write(answer));
     }
 
     private static <T> T guarded(Registered operation, Caller caller, Supplier<T> work) {

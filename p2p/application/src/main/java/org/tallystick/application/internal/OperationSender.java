@@ -33,8 +33,8 @@ public final class OperationSender {
     private static final Duration TOKEN_MARGIN = Duration.ofMinutes(1);
     private static final int UNPROCESSABLE_CONTENT = 422;
 
-    /** Behind, over budget, a proxy without its server, busy, and timed out. */
-    private static final Set<Integer> WORTH_REPEATING = Set.of(409, 429, 502, 503, 504);
+    /** Pending, behind, over budget, a proxy without its server, busy, and timed out. */
+    private static final Set<Integer> WORTH_REPEATING = Set.of(202, 409, 429, 502, 503, 504);
 
     private record ProblemDocument(String reason, String detail, Optional<Map<String, Object>> values) {}
 
@@ -68,25 +68,39 @@ public final class OperationSender {
 
     /** The JSON of the answer. */
     public String post(String operation, String json) {
-        return until("an answer to " + operation, () -> {
+        return postTo("/app/" + operation, json);
+    }
+
+    String postTo(String path, String json) {
+        return request(path, Optional.of(Bytes.utf8(json)));
+    }
+
+    String get(String path) {
+        return request(path, Optional.empty());
+    }
+
+    private String request(String path, Optional<Bytes> json) {
+        return until("an answer from " + path, () -> {
             try {
-                return once(operation, Bytes.utf8(json));
+                return once(path, json);
             } catch (IOException away) {
                 return Optional.empty();
             }
         });
     }
 
-    private Optional<String> once(String operation, Bytes json) throws IOException {
-        URI target = URI.create(gateway.toString().replaceAll("/+$", "") + "/app/" + operation);
+    private Optional<String> once(String path, Optional<Bytes> json) throws IOException {
+        URI target = URI.create(gateway.toString().replaceAll("/+$", "") + path);
         HttpURLConnection http = (HttpURLConnection) target.toURL().openConnection(Proxy.NO_PROXY);
         http.setConnectTimeout(TIMEOUT_MILLIS);
         http.setReadTimeout(TIMEOUT_MILLIS);
         http.setInstanceFollowRedirects(false);
         http.setRequestProperty("authorization", "Bearer " + token());
-        http.setRequestProperty("content-type", "application/json");
-        http.setDoOutput(true);
-        http.getOutputStream().write(json.toArray());
+        if (json.isPresent()) {
+            http.setRequestProperty("content-type", "application/json");
+            http.setDoOutput(true);
+            http.getOutputStream().write(json.get().toArray());
+        }
         int status = http.getResponseCode();
         try (InputStream in =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {

@@ -3,16 +3,21 @@ package org.tallystick.application.internal;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Lists;
+import org.tallystick.application.Lists.RowMapper;
 import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlProjection;
 
 /** {@link Lists} over the projection's database. */
-record SqlLists(ServiceLink link, SqlProjection projection, Database database) implements Lists {
+record SqlLists(ServiceLink link, SqlProjection projection, Database database, Queue<String> missingIndexes)
+        implements Lists {
     private static final Logger LOG = LoggerFactory.getLogger(SqlLists.class);
     private static final Duration POLL = Duration.ofMillis(10);
     private static final int MAX_POLLS = 1_000;
@@ -20,9 +25,39 @@ record SqlLists(ServiceLink link, SqlProjection projection, Database database) i
     /** The classes of SQL states for wrong data, wrong syntax or names, and H2's own for wrong arguments. */
     private static final List<String> AUTHORS_FAULTS = List.of("22", "42", "9001");
 
+    SqlLists(ServiceLink link, SqlProjection projection, Database database) {
+        this(link, projection, database, new ConcurrentLinkedQueue<>());
+    }
+
+    void index(String table, List<String> columns) {
+        if (!table.matches("\\w+")
+                || columns.isEmpty()
+                || !columns.stream().allMatch(name -> name.matches("\\w+( desc)?"))) {
+            throw new IllegalArgumentException("an index needs the names of a table and of its columns");
+        }
+        String definition = table + " (" + String.join(", ", columns) + ")";
+        String name = "kit_index_" + Integer.toHexString(definition.hashCode());
+        missingIndexes.add("create index if not exists " + name + " on " + definition);
+    }
+
+    /** A list is right without its index, so one that cannot be made now waits for the next list. */
+    private void makeIndexes() {
+        for (int left = missingIndexes.size(); left > 0; left--) {
+            Optional.ofNullable(missingIndexes.poll()).ifPresent(sql -> {
+                try {
+                    database.write(connection -> Database.update(connection, sql));
+                } catch (SQLException e) {
+                    LOG.warn("an index cannot be made: {}", SafeText.line(e.getMessage()));
+                    missingIndexes.add(sql);
+                }
+            });
+        }
+    }
+
     @Override
     public <T> List<T> select(String sql, RowMapper<T> mapper, Object... arguments) {
         awaitHeight(link.ledger().head().height());
+        makeIndexes();
         try {
             return database.read(connection -> Database.select(connection, sql, mapper, arguments));
         } catch (SQLException e) {
