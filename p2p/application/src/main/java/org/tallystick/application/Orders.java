@@ -122,6 +122,9 @@ public interface Orders {
 
         /** The drafts of one kind that it adopts; without those that are erased, or that this node may not read. */
         <T> List<Adoption<T>> adoptions(Class<T> kind);
+
+        /** The ids of the dossiers of which it erases a version. */
+        List<Hash> erasures();
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.tallystick.application;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -150,10 +151,10 @@ final class Club extends Application {
     }
 
     private static List<Note> notes(Orders.Content order) {
-        return order.adoptions(Fellow.class).stream()
+        Stream<Note> ibans = order.adoptions(Fellow.class).stream()
                 .filter(adoption -> adoption.before().isPresent())
-                .map(adoption ->
-                        Note.warning("NewIban", "name", adoption.after().value().name()))
+                .map(adoption -> Note.warning("NewIban", "name", adoption.after().value().name()));
+        return Stream.concat(ibans, order.erasures().stream().map(id -> Note.of("Erases", "id", id)))
                 .toList();
     }
 }

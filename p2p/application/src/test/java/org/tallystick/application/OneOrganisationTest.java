@@ -73,14 +73,9 @@ class OneOrganisationTest {
     private ApplicationClient anna;
     private ApplicationClient bram;
 
-    /** For a subclass with another database. */
-    KitFixture withDatabase(KitFixture unopened) throws Exception {
-        return unopened;
-    }
-
     @BeforeAll
-    void open(@TempDir Path directory) throws Exception {
-        fixture = withDatabase(new KitFixture(directory, () -> new Club(this::hook), "club"));
+    void open(@TempDir Path directory) {
+        fixture = new KitFixture(directory, () -> new Club(this::hook), "club");
         fixture.open(mandate -> mandate);
         anna = fixture.staff(0, "anna", "officer");
         bram = fixture.staff(0, "bram", "officer");
@@ -88,7 +83,7 @@ class OneOrganisationTest {
     }
 
     @AfterAll
-    void close() throws Exception {
+    void close() {
         fixture.close();
     }
 
@@ -300,7 +295,9 @@ class OneOrganisationTest {
         anna.call(new FindFellows("fenna"));
         assertThat(rowsOf(id)).isPositive();
 
-        bram.approve(anna.prepare(new EraseDossiers(List.of(id))));
+        Hash order = anna.prepare(new EraseDossiers(List.of(id)));
+        assertThat(bram.call(new ShowOrder(order)).notes()).containsExactly(Orders.Note.of("Erases", "id", id.toHex()));
+        bram.approve(order);
 
         Ledger ledger = fixture.ledger(0);
         long erasure = ledger.query(new AttachmentRecords.DutiesOf(anna.account()))

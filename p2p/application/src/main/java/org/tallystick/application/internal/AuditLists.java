@@ -20,6 +20,9 @@ record AuditLists(RunningKit kit, SqlLists lists, OrderStore orders) {
     private static final int PAGE = 50;
     private static final int DOSSIERS_PER_ENTRY = 20;
 
+    /** One of the {@code total} dossiers of an entry. */
+    private record TouchRow(long entry, TouchView touch, int total) {}
+
     /** Lists all orders in the organisation's scope, also those that were relayed past its service. */
     OrderPage orders(ListOrders asked) {
         String table = lists.table("approvals_orders");
@@ -75,7 +78,7 @@ record AuditLists(RunningKit kit, SqlLists lists, OrderStore orders) {
                 row -> row.getLong(1),
                 where.arguments());
         List<Long> page = numbers.stream().limit(PAGE).toList();
-        Map<Long, List<TouchView>> touches = touchesOf(page);
+        Map<Long, List<TouchRow>> touches = touchesOf(page, asked.dossier());
         return new JournalPage(
                 page.stream()
                         .map(number -> entry(number, touches.getOrDefault(number, List.of()), asked.dossier()))
@@ -83,29 +86,32 @@ record AuditLists(RunningKit kit, SqlLists lists, OrderStore orders) {
                 next(numbers));
     }
 
-    private Map<Long, List<TouchView>> touchesOf(List<Long> entries) {
+    /** The first dossiers of each entry, the wanted one before all others. An order's own dossier is left out. */
+    private Map<Long, List<TouchRow>> touchesOf(List<Long> entries, Optional<Hash> wanted) {
         if (entries.isEmpty()) {
             return Map.of();
         }
         String numbers = entries.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return lists
-                .select(
-                        "select entry_number, dossier, version from " + lists.table("dossiers_touches")
-                                + " where entry_organisation = ? and entry_number in (" + numbers
-                                + ") order by version desc, dossier",
-                        row -> Map.entry(row.getLong(1), new TouchView(Hash.fromHex(row.getString(2)), row.getInt(3))),
-                        kit.responsible())
-                .stream()
-                .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+        String ranked = "select t.entry_number, t.dossier, t.version,"
+                + " count(*) over (partition by t.entry_number) total,"
+                + " row_number() over (partition by t.entry_number"
+                + " order by case when t.dossier = ? then 0 else 1 end, t.version desc, t.dossier) place"
+                + " from " + lists.table("dossiers_touches") + " t join " + lists.table("dossiers_entries") + " e"
+                + " on e.organisation = t.entry_organisation and e.number = t.entry_number"
+                + " where e.organisation = ? and t.entry_number in (" + numbers + ")"
+                + " and t.dossier <> coalesce(e.order_, '')";
+        List<TouchRow> rows = lists.select(
+                "select * from (" + ranked + ") r where place <= " + DOSSIERS_PER_ENTRY + " order by place",
+                row -> new TouchRow(
+                        row.getLong(1), new TouchView(Hash.fromHex(row.getString(2)), row.getInt(3)), row.getInt(4)),
+                wanted.orElse(Hash.ZERO),
+                kit.responsible());
+        return rows.stream().collect(Collectors.groupingBy(TouchRow::entry));
     }
 
-    private EntryView entry(long number, List<TouchView> touches, Optional<Hash> wanted) {
+    private EntryView entry(long number, List<TouchRow> touches, Optional<Hash> wanted) {
         JournalEntry entry = kit.query(new JournalEntryOf(new Numbered(kit.responsible(), number)))
                 .orElseThrow();
-        List<TouchView> dossiers = touches.stream()
-                .filter(touch -> !entry.order().equals(Optional.of(touch.id()))) // the order's own dossier
-                .toList();
         return new EntryView(
                 number,
                 entry.at(),
@@ -115,10 +121,10 @@ record AuditLists(RunningKit kit, SqlLists lists, OrderStore orders) {
                 entry.request().isPresent(),
                 entry.transaction(),
                 entry.order(),
-                dossiers.size(),
-                dossiers.stream()
+                touches.isEmpty() ? 0 : touches.get(0).total(),
+                touches.stream()
+                        .map(TouchRow::touch)
                         .filter(touch -> wanted.stream().allMatch(touch.id()::equals))
-                        .limit(DOSSIERS_PER_ENTRY)
                         .toList());
     }
 }

@@ -31,9 +31,6 @@ import org.tallystick.model.Hash;
 
 /** Registers the {@link KitOperations}. */
 record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunner) {
-    /** About is asked by every page that opens, and costs one query. */
-    private static final int ABOUT_PER_MINUTE = 60_000;
-
     /** Call this after the application's own definition, which names the roles. */
     void register() {
         Access oversight = Access.staff(blueprint.oversightRoles().toArray(String[]::new));
@@ -44,7 +41,8 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
         OrderViews views = new OrderViews(kit, orders, changes);
         AuditLists lists = new AuditLists(kit, kit.lists(), orders);
 
-        blueprint.read(AboutKit.class, Access.anyone(ABOUT_PER_MINUTE), this::about);
+        // No write can be signed without this, so it has no limit that strangers could use up. It costs one query.
+        blueprint.read(AboutKit.class, Access.of(caller -> true), this::about);
         blueprint.read(AccountNames.class, readers, (asked, request) -> names(asked));
         blueprint.read(ListOrders.class, readers, (asked, request) -> lists.orders(asked));
         blueprint.read(

@@ -11,12 +11,15 @@ import org.slf4j.LoggerFactory;
 /** Work that a thread of its own repeats until it is interrupted. A fault is reported, and the work is tried again. */
 final class Chore implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Chore.class);
+    private static final int MAX_DOUBLINGS = 16;
+    private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
 
     private final String name;
     private final Duration pause;
     private final BooleanSupplier work;
     private final Semaphore wakes = new Semaphore(0);
     private volatile Optional<String> problem = Optional.empty();
+    private int failures; // in a row; only for the chore's thread
 
     /**
      * @param name completes the sentence "The application cannot"
@@ -42,7 +45,7 @@ final class Chore implements Runnable {
     public void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                if (wakes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (wakes.tryAcquire(nextPause().toMillis(), TimeUnit.MILLISECONDS)) {
                     wakes.drainPermits();
                 }
                 if (attempt()) {
@@ -54,9 +57,18 @@ final class Chore implements Runnable {
         }
     }
 
-    private boolean attempt() {
+    /** A failing attempt may cost a transaction, so each failure doubles a short pause. */
+    Duration nextPause() {
+        Duration doubled = pause.multipliedBy(1L << failures);
+        Duration longest = pause.compareTo(LONGEST_RETRY) > 0 ? pause : LONGEST_RETRY;
+        return doubled.compareTo(longest) < 0 ? doubled : longest;
+    }
+
+    /** Does the work once, and says whether to go on without a pause. */
+    boolean attempt() {
         try {
             boolean hasMore = work.getAsBoolean();
+            failures = 0;
             problem = Optional.empty();
             return hasMore;
         } catch (RuntimeException e) {
@@ -65,6 +77,7 @@ final class Chore implements Runnable {
                 LOG.warn("the application cannot {}: {}", name, next.get(), Faults.withoutMessages(e));
             }
             problem = next;
+            failures = Math.min(failures + 1, MAX_DOUBLINGS);
             return false;
         }
     }

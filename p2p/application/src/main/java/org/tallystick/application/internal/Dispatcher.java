@@ -1,5 +1,6 @@
 package org.tallystick.application.internal;
 
+import org.tallystick.model.LedgerException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -69,17 +70,22 @@ final class Dispatcher {
         if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
             throw new LedgerBusyException("the node is not in step with the others");
         }
-        Caller caller = new Caller(kit, account, kit.personOf(account));
-        if (operation.isWrite()) {
-            return write(operation, caller, json);
+        try {
+            Caller caller = new Caller(kit, account, kit.personOf(account));
+            return operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
+        } catch (LedgerException e) { // of the checks, such as while the service's key is away
+            throw Faults.forCaller(operation.name(), e, /* isStaff= */ false);
         }
+    }
+
+    private CompletableFuture<Bytes> read(Registered operation, Caller caller, Bytes json) {
         admit(operation, caller);
         Object asked = parse(operation.type(), json.toUtf8());
         return guarded(operation, caller, () -> {
             Set<Hash> seen = new LinkedHashSet<>();
             CompletableFuture<Bytes> answer = run(operation, asked, caller, seen);
             if (caller.isStaff()) {
-                readings.enter(account, operation.name(), seen);
+                readings.enter(caller.caller(), operation.name(), seen);
             }
             return answer;
         });

@@ -76,6 +76,7 @@ final class Filing {
                     kind.type().getSimpleName() + (asDraft ? " is not guarded; file it" : " is guarded; draft it"));
         }
         Operation.require(!asDraft || !filer.isOutsider() || kind.isSelfRegistered(), "NotAllowed");
+        store.searchable().terms().all(kind, edit.value()); // if the kind's functions throw, they would stop the index
         Optional<VersionStatus> current = store.reader().status(store.idOf(edit.id()), 0);
         int base = current.map(status -> status.id().number()).orElse(0);
         boolean isGone = current.filter(store.reader()::isKept).isEmpty();

@@ -1,5 +1,7 @@
 package org.tallystick.application.internal;
 
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.model.Hash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +64,16 @@ record OrderContent(RunningKit kit, Summary summary, FiledOrder filed, List<Appr
             });
         }
         return found;
+    }
+
+    @Override
+    public List<Hash> erasures() {
+        return calls(AttachmentRecords.Erase.class).stream()
+                .flatMap(erase -> erase.commitments().stream())
+                .flatMap(commitment -> kit.query(new AttachmentRecords.EntryOf(commitment)).stream())
+                .map(entry -> entry.terms().subject().hash())
+                .distinct()
+                .toList();
     }
 
     private <C> Stream<C> callsOf(ApprovalsContract.Step step, Class<C> type) {

@@ -1,0 +1,210 @@
+package org.tallystick.application;
+
+import org.tallystick.model.AccountId;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.contract.Blob;
+import org.tallystick.model.Bytes;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.application.DossierContract.DossierId;
+import java.time.Duration;
+import java.util.function.Function;
+import org.tallystick.model.Hash;
+import org.tallystick.application.DossierContract.Intent;
+import org.tallystick.application.DossierContract.IntentId;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.application.DossierContract.Shelf;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.testkit.Wording;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.tallystick.application.DossierContract.PrivateSheet;
+import org.tallystick.application.DossierContract.PrivateDraft;
+import org.tallystick.application.DossierContract.Shelved;
+import org.tallystick.application.DossierContract.AsPrivate;
+import org.tallystick.application.DossierContract.AsPrivateDraft;
+import org.tallystick.application.DossierContract.Numbered;
+import org.tallystick.application.DossierContract.FileVersion;
+import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.DossierContract.Discard;
+import org.tallystick.application.DossierContract.WhileCurrent;
+import org.tallystick.application.DossierContract.WhileLast;
+import org.tallystick.application.DossierContract.EnterWrite;
+import org.tallystick.application.DossierContract.EnterReading;
+import org.tallystick.application.DossierContract.MarkReceived;
+import org.tallystick.application.DossierContract.FollowOrder;
+import org.tallystick.application.DossierContract.CloseOrder;
+import org.tallystick.application.DossierContract.HeadOf;
+import org.tallystick.application.DossierContract.ChangesAfter;
+import org.tallystick.application.DossierContract.JournalEntryOf;
+import org.tallystick.application.DossierContract.FollowedAfter;
+import org.tallystick.application.DossierContract.Overtaken;
+import org.tallystick.application.DossierContract.WrongShelf;
+import org.tallystick.application.DossierContract.NoDraft;
+import org.tallystick.application.DossierContract.IndexBehind;
+import org.tallystick.application.DossierContract.AlreadyReceived;
+import org.tallystick.application.DossierContract.NotEntered;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+
+/** The contract against callers that send whatever its schema allows. */
+class DossierContractTest {
+    private static final String TOWN = "town";
+    private static final Hash ID = Sha256.hash(Bytes.utf8("dossier"));
+    private static final Hash SESSION = Sha256.hash(Bytes.utf8("session"));
+    private static final DossierId DOSSIER = new DossierId(TOWN, ID);
+    private static final Office OFFICE = new Office("officer", TOWN);
+
+    private final ContractBench bench = new ContractBench(new DossierContract());
+    private final AccountId clerk = bench.grant(bench.account("clerk"), DossierContract.CLERK, TOWN);
+    private final AccountId neighbour = bench.grant(bench.account("neighbour"), DossierContract.CLERK, "village");
+
+    @BeforeEach
+    void setClasses() throws ContractRevert {
+        bench.grant(OFFICE.account(), AttachmentsContract.CONTROLLER, TOWN);
+        for (Shelf shelf : List.of(Shelf.PRIVATE, Shelf.PRIVATE_GUARDED)) {
+            bench.decide(new AttachmentRecords.SetClass(shelf.dataClass(TOWN), 60, 0, bench.holders(TOWN)));
+        }
+    }
+
+    private static <T extends Record> Attachment<T> about(T sheet) {
+        return Attachment.of(sheet).about(new AccountId(ID)).keptFor(TOWN);
+    }
+
+    private static Shelved unguarded() {
+        return new AsPrivate(about(new PrivateSheet("Kind", "{}", false, Blob.of(Bytes.EMPTY))));
+    }
+
+    private static Shelved guarded() {
+        return new AsPrivateDraft(about(new PrivateDraft("Kind", "{}", false, Blob.of(Bytes.EMPTY))));
+    }
+
+    private static FileVersion filing(Shelved sheet, int base) {
+        return new FileVersion(sheet, base, SESSION, Optional.empty(), Optional.empty());
+    }
+
+    private Adopt draft(int base) throws ContractRevert {
+        Shelved sheet = guarded();
+        int number = bench.call(clerk, filing(sheet, base));
+        return new Adopt(new VersionId(DOSSIER, number), sheet.sheet().commitment());
+    }
+
+    private int current() throws ContractRevert {
+        return bench.query(new HeadOf(DOSSIER)).orElseThrow().current();
+    }
+
+    private static void assertReverts(String code, ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        ContractRevert.class, revert -> assertThat(revert.code()).isEqualTo(code));
+    }
+
+    @Test
+    void onlyAnOfficeWithTheRoleMakesADraftCount() throws ContractRevert {
+        Adopt adopt = draft(0);
+        AccountId controller = bench.grant(bench.account("alone"), AttachmentsContract.CONTROLLER, TOWN);
+
+        assertReverts("NeedsApproval", () -> bench.call(clerk, adopt));
+        assertReverts("NeedsApproval", () -> bench.call(controller, adopt));
+        assertReverts("MissingRole", () -> bench.order(new Office("officer", "village"), adopt));
+        assertReverts("NoDraft", () -> bench.order(OFFICE, new Adopt(adopt.version(), ID)));
+        assertThat(current()).isZero();
+
+        bench.order(OFFICE, adopt);
+        assertThat(current()).isEqualTo(1);
+        assertReverts("NoDraft", () -> bench.order(OFFICE, adopt));
+        assertReverts("NoDraft", () -> bench.call(clerk, new Discard(adopt.version())));
+    }
+
+    @Test
+    void aDraftThatIsOvertakenDiscardedOrPastItsTermIsNotAdopted() throws ContractRevert {
+        Adopt overtaken = draft(0);
+        bench.order(OFFICE, draft(0));
+        Adopt discarded = draft(2);
+        Adopt old = draft(2);
+        bench.call(clerk, new Discard(discarded.version()));
+
+        assertReverts("Overtaken", () -> bench.order(OFFICE, overtaken));
+        assertReverts("NoDraft", () -> bench.order(OFFICE, discarded));
+        assertReverts("MissingRole", () -> bench.call(neighbour, new Discard(old.version())));
+        bench.advance(Duration.ofDays(61));
+        assertReverts("NoDraft", () -> bench.order(OFFICE, old));
+    }
+
+    @Test
+    void aClerkCannotFileAroundTheGuardOrForAnotherOrganisation() throws ContractRevert {
+        bench.order(OFFICE, draft(0));
+
+        assertReverts("WrongShelf", () -> bench.call(clerk, filing(unguarded(), 1)));
+        assertReverts("MissingRole", () -> bench.call(neighbour, filing(guarded(), 1)));
+        assertReverts("Overtaken", () -> bench.call(clerk, filing(guarded(), 0)));
+    }
+
+    @Test
+    void guardsFollowTheCurrentAndTheLastVersion() throws ContractRevert {
+        bench.order(OFFICE, draft(0));
+        draft(1);
+
+        bench.call(neighbour, new WhileCurrent(new VersionId(DOSSIER, 1)));
+        bench.call(neighbour, new WhileLast(new VersionId(DOSSIER, 2)));
+        assertReverts("Overtaken", () -> bench.call(clerk, new WhileCurrent(new VersionId(DOSSIER, 2))));
+        assertReverts("Overtaken", () -> bench.call(clerk, new WhileLast(new VersionId(DOSSIER, 1))));
+        assertThat(bench.query(new ChangesAfter(new Numbered(TOWN, 1))))
+                .extracting(status -> status.id().number())
+                .containsExactly(1, 2);
+    }
+
+    @Test
+    void aSessionMustHaveSeenWhatOtherSessionsHaveFiled() throws ContractRevert {
+        Function<Long, FileVersion> ofOther =
+                seen -> new FileVersion(guarded(), 0, ID, Optional.of(seen), Optional.empty());
+        draft(0);
+
+        assertReverts("IndexBehind", () -> bench.call(clerk, ofOther.apply(0L)));
+        bench.call(clerk, ofOther.apply(1L));
+        bench.call(clerk, ofOther.apply(1L)); // its own filings do not count
+        assertReverts("IndexBehind", () -> bench.call(clerk, ofOther.apply(0L)));
+    }
+
+    @Test
+    void aWriteIsEnteredOnceAndOnlyAtItsOrganisation() throws ContractRevert {
+        AccountId key = bench.account("officer");
+        Intent intent = new Intent(TOWN, "Answer", ID, 7, bench.now().plusSeconds(600), Optional.empty());
+        EnterWrite write = new EnterWrite(bench.sign(key, intent), List.of(ID));
+        IntentId id = new IntentId(key, 7);
+
+        assertReverts("MissingRole", () -> bench.call(neighbour, write));
+        assertReverts("NotEntered", () -> bench.call(clerk, new FollowOrder(DOSSIER, id)));
+        bench.call(clerk, write);
+        assertReverts("StatementRejected", () -> bench.call(clerk, write));
+        assertReverts("NotEntered", () -> bench.call(neighbour, new FollowOrder(new DossierId("village", ID), id)));
+        assertReverts("MissingRole", () -> bench.call(neighbour, new EnterReading(TOWN, key, "Look", List.of(ID))));
+
+        bench.call(clerk, new FollowOrder(DOSSIER, id));
+        bench.call(clerk, new FollowOrder(new DossierId(TOWN, SESSION), id));
+        assertThat(bench.query(new JournalEntryOf(new Numbered(TOWN, 1))).orElseThrow().order())
+                .as("an entry is not rewritten")
+                .contains(ID);
+        assertReverts("MissingRole", () -> bench.call(neighbour, new CloseOrder(DOSSIER)));
+        bench.call(clerk, new CloseOrder(DOSSIER));
+        assertThat(bench.query(new FollowedAfter(new DossierId(TOWN, Hash.ZERO)))).containsExactly(SESSION);
+    }
+
+    @Test
+    void aTokenIsTakenOnce() throws ContractRevert {
+        assertReverts("MissingRole", () -> bench.call(neighbour, new MarkReceived(DOSSIER, ID)));
+        bench.call(clerk, new MarkReceived(DOSSIER, ID));
+        assertReverts("AlreadyReceived", () -> bench.call(clerk, new MarkReceived(DOSSIER, SESSION)));
+    }
+
+    @Test
+    void hasItsWordsInBothLanguages() {
+        Wording.check(new DossierContract(), "en", "nl");
+    }
+}

@@ -1,0 +1,49 @@
+package org.tallystick.application;
+
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.Call;
+import java.time.Duration;
+import org.tallystick.model.Hash;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class MandateTest {
+    private static final AccountId SERVICE = new AccountId(Hash.ZERO);
+
+    private final List<Call<?>> calls = new Mandate("town", SERVICE, List.of())
+            .keepFor(400)
+            .office("officer", "payer")
+            .calls();
+
+    private <C> Stream<C> all(Class<C> type) {
+        return calls.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    @Test
+    void theServiceGetsNoRoleButClerk() {
+        assertThat(all(AccessContract.Grant.class)
+                        .filter(grant -> grant.holder().account().equals(SERVICE))
+                        .map(AccessContract.Grant::holder))
+                .containsExactly(new AccessContract.Holder("clerk", SERVICE, "town"));
+    }
+
+    @Test
+    void draftsHaveAShortTermThatOutlastsAnOrder() {
+        assertThat(all(AttachmentRecords.SetClass.class).map(AttachmentRecords.SetClass::days))
+                .containsExactly(400, Mandate.DRAFT_DAYS, 400, Mandate.DRAFT_DAYS);
+        assertThat(Duration.ofDays(Mandate.DRAFT_DAYS)).isGreaterThan(ApprovalsContract.MAX_OPEN);
+    }
+
+    @Test
+    void inspectorsReadOnlyWhatIsListed() {
+        assertThat(all(AttachmentRecords.AllowReading.class)
+                        .filter(allow -> allow.grant().role().equals(DossierContract.INSPECTOR))
+                        .map(allow -> allow.dataClass().name()))
+                .containsExactly("listed-dossiers", "listed-guarded");
+    }
+}

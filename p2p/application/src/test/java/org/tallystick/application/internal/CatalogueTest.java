@@ -1,0 +1,55 @@
+package org.tallystick.application.internal;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import java.util.List;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.PersonalCodec;
+import org.tallystick.application.DossierContract.Shelf;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class CatalogueTest {
+    record Payee(String iban) {}
+
+    private final Catalogue catalogue = new Catalogue();
+    private final Sheet sheet = Catalogue.sheetOf(Edit.create(new Payee("NL01")));
+
+    @BeforeEach
+    void keep() {
+        catalogue.add(Kind.of(Payee.class).guarded());
+    }
+
+    @Test
+    void aGuardedKindOnAShelfWithoutGuardDoesNotExist() throws MalformedException {
+        assertThat(catalogue.valueOf(sheet, Shelf.PRIVATE_GUARDED)).contains(new Payee("NL01"));
+        assertThat(catalogue.valueOf(sheet, Shelf.PRIVATE)).isEmpty();
+    }
+
+    @Test
+    void anAuthorsMistakesAreNamed() {
+        assertThatThrownBy(() -> catalogue.add(Kind.of(Payee.class))).hasMessageContaining("kept already");
+        assertThatThrownBy(() -> catalogue.of(Sheet.class)).hasMessageContaining("Definition.keep");
+        assertThatThrownBy(() -> catalogue.requireKept(Index.of(Payee.class, "iban", payee -> List.of())))
+                .hasMessageContaining("Kind.with");
+    }
+
+    @Test
+    void aFurtherIndexChangesTheOutline() {
+        Catalogue later = new Catalogue();
+        later.add(Kind.of(Payee.class).guarded().with(Index.of(Payee.class, "iban", payee -> List.of())));
+        assertThat(later.outline()).isNotEqualTo(catalogue.outline());
+    }
+
+    @Test
+    void theLargestContentFitsAnAttachmentAndNoLargerIsTaken() throws MalformedException {
+        int quotes = (Catalogue.MAX_CONTENT_BYTES - 12) / 2;
+        Sheet largest = Catalogue.sheetOf(Edit.create(new Payee("\"".repeat(quotes))));
+        assertThat(TypedJson.write(largest.content()).length()).isLessThan(PersonalCodec.MAX_JSON);
+        assertThatThrownBy(() -> Catalogue.sheetOf(Edit.create(new Payee("\"".repeat(quotes + 1)))))
+                .hasMessage("TooLarge");
+    }
+}

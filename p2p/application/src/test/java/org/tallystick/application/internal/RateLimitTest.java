@@ -1,0 +1,29 @@
+package org.tallystick.application.internal;
+
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import org.tallystick.api.LedgerBusyException;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class RateLimitTest {
+    private final RateLimit limit = new RateLimit(20);
+
+    private void admit(int key, Instant at) {
+        limit.admit(new AccountId(Hash.ofWords(key, 0, 0, 0)), at);
+    }
+
+    @Test
+    void oneKeyGetsATenthAndAllTogetherTheWhole() {
+        admit(0, Instant.EPOCH);
+        admit(0, Instant.EPOCH);
+        assertThatThrownBy(() -> admit(0, Instant.EPOCH)).isInstanceOf(LedgerBusyException.class);
+
+        IntStream.rangeClosed(1, 18).forEach(key -> admit(key, Instant.EPOCH));
+        assertThatThrownBy(() -> admit(19, Instant.EPOCH)).isInstanceOf(LedgerBusyException.class);
+
+        admit(0, Instant.EPOCH.plusSeconds(60));
+    }
+}

@@ -1,0 +1,24 @@
+package org.tallystick.application.internal;
+
+import org.tallystick.api.LedgerBusyException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class TermLocksTest {
+    private final TermLocks locks = new TermLocks();
+
+    @Test
+    void aTermIsFreeOnlyAfterItsWorkHasEndedInAnyWay() {
+        assertThatThrownBy(() -> locks.holding(Set.of("a", "b"), () -> {
+                    assertThat(locks.holding(Set.of("c"), () -> true)).isTrue();
+                    Thread.currentThread().interrupt(); // so that it does not wait
+                    return locks.holding(Set.of("b", "c"), () -> true);
+                }))
+                .isInstanceOf(LedgerBusyException.class);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(locks.holding(Set.of("a", "b", "c"), () -> true)).isTrue();
+    }
+}
