@@ -69,5 +69,79 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-projection</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Everything that is not listed here is refused. -->
+            <id>allowed-dependencies</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>This module may use only the libraries listed in its pom.xml; bring another one in deliberately.</message>
+                  <excludes>
+                    <exclude>*:*:*:*:compile</exclude>
+                    <exclude>*:*:*:*:runtime</exclude>
+                    <exclude>*:*:*:*:provided</exclude>
+                  </excludes>
+                  <includes>
+                    <include>org.tallystick</include>
+                    <include>io.netty</include>
+                    <include>org.rocksdb:rocksdbjni</include>
+                    <include>com.h2database:h2</include>
+                    <include>org.bouncycastle:bcprov-jdk18on</include>
+                    <include>org.bouncycastle:bcutil-jdk18on</include>
+                    <include>org.bouncycastle:bcpkix-jdk18on</include>
+                    <include>com.google.protobuf:protobuf-java</include>
+                    <include>org.ow2.asm:asm</include>
+                    <include>org.slf4j:slf4j-api</include>
+                    <!-- Lists and bank files -->
+                    <include>org.apache.commons:commons-csv</include>
+                    <include>org.apache.commons:commons-compress</include>
+                    <include>org.apache.commons:commons-lang3</include>
+                    <include>commons-io:commons-io</include>
+                    <include>commons-codec:commons-codec</include>
+                    <include>org.dhatim:fastexcel-reader</include>
+                    <include>com.fasterxml:aalto-xml</include>
+                    <include>org.codehaus.woodstox:stax2-api</include>
+                    <include>com.anyascii:anyascii</include>
+                    <include>org.iban4j:iban4j</include>
+                    <!-- Sign-in -->
+                    <include>com.nimbusds:oauth2-oidc-sdk</include>
+                    <include>com.nimbusds:nimbus-jose-jwt</include>
+                    <include>com.nimbusds:content-type</include>
+                    <include>com.nimbusds:lang-tag</include>
+                    <include>net.minidev:json-smart</include>
+                    <include>net.minidev:accessors-smart</include>
+                    <include>com.github.stephenc.jcip:jcip-annotations</include>
+                    <!-- QR codes -->
+                    <include>com.google.zxing:core</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
