@@ -23,6 +23,15 @@ final class DossierLabels {
             IndexBehind = Another server has filed in the meantime. Try again.
             AlreadyReceived = This request has been received before.
             NotEntered = The journal does not have this request.
+            HeadOf = The state of a dossier
+            StatusOf = The state of a version
+            ChangeOf = A change
+            ChangesAfter = Later changes
+            CountersOf = The counters of an organisation
+            JournalEntryOf = An entry of the journal
+            EnteredAs = A request of staff
+            ReceivedAs = Another request
+            FollowedAfter = Followed orders
             """;
 
     static final String DUTCH = """
@@ -55,14 +64,14 @@ final class DossierLabels {
             EnteredAs = Verzoek van een medewerker
             ReceivedAs = Ander verzoek
             FollowedAfter = Gevolgde opdrachten
-            PrivateSheet = besloten versie
-            PrivateDraft = besloten concept
-            ListedSheet = controleerbare versie
-            ListedDraft = controleerbaar concept
-            AsPrivate = besloten versie
-            AsPrivateDraft = besloten concept
-            AsListed = controleerbare versie
-            AsListedDraft = controleerbaar concept
+            privateSheet = besloten versie
+            privateDraft = besloten concept
+            listedSheet = controleerbare versie
+            listedDraft = controleerbaar concept
+            asPrivate = besloten versie
+            asPrivateDraft = besloten concept
+            asListed = controleerbare versie
+            asListedDraft = controleerbaar concept
             Shelf.PRIVATE = besloten
             Shelf.PRIVATE_GUARDED = besloten, met goedkeuring
             Shelf.LISTED = controleerbaar

@@ -1,11 +1,11 @@
 package org.tallystick.application;
 
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -32,7 +32,7 @@ public final class PrintedCode {
     /** A new code that cannot be guessed; the kind is as for {@link #of}. */
     public static PrintedCode random(char kind) {
         byte[] secret = new byte[Hash.SIZE];
-        new SecureRandom().nextBytes(secret);
+        JdkProvider.random().nextBytes(secret);
         return of(kind, Hash.of(secret));
     }
 

@@ -1,11 +1,11 @@
 package org.tallystick.application;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
@@ -153,7 +153,8 @@ final class Club extends Application {
     private static List<Note> notes(Orders.Content order) {
         Stream<Note> ibans = order.adoptions(Fellow.class).stream()
                 .filter(adoption -> adoption.before().isPresent())
-                .map(adoption -> Note.warning("NewIban", "name", adoption.after().value().name()));
+                .map(adoption ->
+                        Note.warning("NewIban", "name", adoption.after().value().name()));
         return Stream.concat(ibans, order.erasures().stream().map(id -> Note.of("Erases", "id", id)))
                 .toList();
     }

@@ -1,57 +1,52 @@
 package org.tallystick.application;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.contract.Attachment;
-import org.tallystick.contract.attachments.AttachmentRecords;
-import org.tallystick.contract.attachments.AttachmentsContract;
-import org.junit.jupiter.api.BeforeEach;
-import org.tallystick.contract.Blob;
-import org.tallystick.model.Bytes;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.contract.ContractRevert;
-import org.tallystick.application.DossierContract.DossierId;
-import java.time.Duration;
-import java.util.function.Function;
-import org.tallystick.model.Hash;
-import org.tallystick.application.DossierContract.Intent;
-import org.tallystick.application.DossierContract.IntentId;
-import java.util.List;
-import java.util.Optional;
-import org.tallystick.crypto.Sha256;
-import org.tallystick.application.DossierContract.Shelf;
-import org.junit.jupiter.api.Test;
-import org.tallystick.application.DossierContract.VersionId;
-import org.tallystick.testkit.Wording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.tallystick.application.DossierContract.PrivateSheet;
-import org.tallystick.application.DossierContract.PrivateDraft;
-import org.tallystick.application.DossierContract.Shelved;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.AsPrivate;
 import org.tallystick.application.DossierContract.AsPrivateDraft;
-import org.tallystick.application.DossierContract.Numbered;
-import org.tallystick.application.DossierContract.FileVersion;
-import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.DossierContract.ChangesAfter;
+import org.tallystick.application.DossierContract.CloseOrder;
 import org.tallystick.application.DossierContract.Discard;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.EnterReading;
+import org.tallystick.application.DossierContract.EnterWrite;
+import org.tallystick.application.DossierContract.FileVersion;
+import org.tallystick.application.DossierContract.FollowOrder;
+import org.tallystick.application.DossierContract.FollowedAfter;
+import org.tallystick.application.DossierContract.HeadOf;
+import org.tallystick.application.DossierContract.Intent;
+import org.tallystick.application.DossierContract.IntentId;
+import org.tallystick.application.DossierContract.JournalEntryOf;
+import org.tallystick.application.DossierContract.MarkReceived;
+import org.tallystick.application.DossierContract.Numbered;
+import org.tallystick.application.DossierContract.PrivateDraft;
+import org.tallystick.application.DossierContract.PrivateSheet;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.DossierContract.Shelved;
+import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.DossierContract.WhileCurrent;
 import org.tallystick.application.DossierContract.WhileLast;
-import org.tallystick.application.DossierContract.EnterWrite;
-import org.tallystick.application.DossierContract.EnterReading;
-import org.tallystick.application.DossierContract.MarkReceived;
-import org.tallystick.application.DossierContract.FollowOrder;
-import org.tallystick.application.DossierContract.CloseOrder;
-import org.tallystick.application.DossierContract.HeadOf;
-import org.tallystick.application.DossierContract.ChangesAfter;
-import org.tallystick.application.DossierContract.JournalEntryOf;
-import org.tallystick.application.DossierContract.FollowedAfter;
-import org.tallystick.application.DossierContract.Overtaken;
-import org.tallystick.application.DossierContract.WrongShelf;
-import org.tallystick.application.DossierContract.NoDraft;
-import org.tallystick.application.DossierContract.IndexBehind;
-import org.tallystick.application.DossierContract.AlreadyReceived;
-import org.tallystick.application.DossierContract.NotEntered;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.Wording;
 
 /** The contract against callers that send whatever its schema allows. */
 class DossierContractTest {
@@ -102,7 +97,8 @@ class DossierContractTest {
     private static void assertReverts(String code, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
-                        ContractRevert.class, revert -> assertThat(revert.code()).isEqualTo(code));
+                        ContractRevert.class,
+                        revert -> assertThat(revert.code()).isEqualTo(code));
     }
 
     @Test
@@ -188,12 +184,15 @@ class DossierContractTest {
 
         bench.call(clerk, new FollowOrder(DOSSIER, id));
         bench.call(clerk, new FollowOrder(new DossierId(TOWN, SESSION), id));
-        assertThat(bench.query(new JournalEntryOf(new Numbered(TOWN, 1))).orElseThrow().order())
+        assertThat(bench.query(new JournalEntryOf(new Numbered(TOWN, 1)))
+                        .orElseThrow()
+                        .order())
                 .as("an entry is not rewritten")
                 .contains(ID);
         assertReverts("MissingRole", () -> bench.call(neighbour, new CloseOrder(DOSSIER)));
         bench.call(clerk, new CloseOrder(DOSSIER));
-        assertThat(bench.query(new FollowedAfter(new DossierId(TOWN, Hash.ZERO)))).containsExactly(SESSION);
+        assertThat(bench.query(new FollowedAfter(new DossierId(TOWN, Hash.ZERO))))
+                .containsExactly(SESSION);
     }
 
     @Test

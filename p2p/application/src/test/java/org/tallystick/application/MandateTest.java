@@ -1,16 +1,17 @@
 package org.tallystick.application;
 
-import org.tallystick.contract.access.AccessContract;
-import org.tallystick.model.AccountId;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.attachments.AttachmentRecords;
-import org.tallystick.contract.Call;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
-import org.tallystick.model.Hash;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 class MandateTest {
     private static final AccountId SERVICE = new AccountId(Hash.ZERO);

@@ -1,13 +1,14 @@
 package org.tallystick.application;
 
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.model.PublicKey;
-import org.tallystick.crypto.Signer;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;
 
 class SecretsTest {

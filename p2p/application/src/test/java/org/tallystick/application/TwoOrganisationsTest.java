@@ -1,31 +1,32 @@
 package org.tallystick.application;
 
-import org.tallystick.application.DossierContract.DossierId;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
 import java.time.Duration;
-import org.tallystick.model.Hash;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import org.tallystick.projection.SqlProjection;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import org.tallystick.application.DossierContract.VersionId;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.tallystick.application.Club.Fellow;
-import org.tallystick.application.Club.DraftFellows;
-import org.tallystick.application.Club.RegisterVendor;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Club.AcceptVendors;
-import org.tallystick.application.Club.TellName;
+import org.tallystick.application.Club.DraftFellows;
+import org.tallystick.application.Club.Fellow;
 import org.tallystick.application.Club.FindFellows;
-import org.tallystick.application.KitOperations.AccountNames;
+import org.tallystick.application.Club.RegisterVendor;
+import org.tallystick.application.Club.TellName;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.KitOperations.AccountName;
+import org.tallystick.application.KitOperations.AccountNames;
+import org.tallystick.application.KitOperations.EntryView;
+import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.KitOperations.ShowSteps;
 import org.tallystick.application.KitOperations.StepView;
-import org.tallystick.application.KitOperations.ListJournal;
-import org.tallystick.application.KitOperations.EntryView;
-import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.application.KitOperations.VersionChange;
+import org.tallystick.application.KitOperations.Visibility;
+import org.tallystick.model.Hash;
+import org.tallystick.projection.SqlProjection;
 
 /** A club and its auditor, each with a node and a service of its own. */
 class TwoOrganisationsTest {
@@ -75,7 +76,8 @@ class TwoOrganisationsTest {
         assertThat(hidden.fields()).isEmpty();
         assertThat(hidden.order()).contains(ofFellow);
         assertThat(auditor.call(new FindFellows("zoe"))).isEmpty();
-        assertThat(auditor.call(ListJournal.first(Optional.of(hidden.dossier()))).entries())
+        assertThat(auditor.call(ListJournal.first(Optional.of(hidden.dossier())))
+                        .entries())
                 .extracting(EntryView::operation)
                 .contains("DraftFellows");
     }
@@ -86,16 +88,19 @@ class TwoOrganisationsTest {
     }
 
     private static void assertOnlyTheDraftIsErasedInTime(KitFixture fixture, ApplicationClient anna, Hash dropped) {
-        VersionId draft = new VersionId(new DossierId("club", changeIn(anna, dropped).dossier()), 1);
+        VersionId draft =
+                new VersionId(new DossierId("club", changeIn(anna, dropped).dossier()), 1);
 
         fixture.advance(Duration.ofDays(Mandate.DRAFT_DAYS + 1));
 
-        KitFixture.await("the erasure of the draft", () -> fixture.ledger(0)
-                .query(new DossierContract.StatusOf(draft))
-                .join()
-                .orElseThrow()
-                .keptUntil()
-                .isEmpty());
+        KitFixture.await(
+                "the erasure of the draft",
+                () -> fixture.ledger(0)
+                        .query(new DossierContract.StatusOf(draft))
+                        .join()
+                        .orElseThrow()
+                        .keptUntil()
+                        .isEmpty());
         assertThat(changeIn(anna, dropped).visibility()).isEqualTo(Visibility.ERASED);
         assertThat(anna.call(new FindFellows("zoe"))).hasSize(1);
     }

@@ -47,7 +47,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
 
     private final RunningKit kit;
     private final Blueprint blueprint;
-    private final Dispatcher dispatcher;
+    private final OperationDispatcher dispatcher;
     private final List<Chore> chores = new ArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -57,7 +57,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private ApplicationService(RunningKit kit, Blueprint blueprint) {
         this.kit = kit;
         this.blueprint = blueprint;
-        this.dispatcher = new Dispatcher(kit);
+        this.dispatcher = new OperationDispatcher(kit);
         this.workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);
@@ -76,7 +76,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .orElseThrow(() -> setup.settings().wrong(Setting.PROJECTION, "the application needs the projection"));
         ServiceLink link = new ServiceLink(organisation, values.signer(Application.SERVICE));
         String audits = values.text(Application.AUDITS);
-        SqlLists lists = new SqlLists(link, projection, new Database(projection.dataSource()));
+        SqlLists lists = new SqlLists(link, projection, new SqlConnections(projection.dataSource()));
         RunningKit kit = new RunningKit(link, audits.isEmpty() ? organisation : audits, gateway::uri, lists);
         Blueprint blueprint = new Blueprint(kit, setup);
         application.accept(blueprint);
@@ -185,7 +185,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
             try {
                 resource.close();
             } catch (Exception e) {
-                LOG.warn("a resource of the application cannot be closed", Faults.withoutMessages(e));
+                LOG.warn("a resource of the application cannot be closed", HandlerFaults.withoutMessages(e));
             }
         }
         kit.lists().database().close();

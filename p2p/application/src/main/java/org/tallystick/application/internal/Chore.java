@@ -72,9 +72,9 @@ final class Chore implements Runnable {
             problem = Optional.empty();
             return hasMore;
         } catch (RuntimeException e) {
-            Optional<String> next = Optional.of(Faults.describe(e));
+            Optional<String> next = Optional.of(HandlerFaults.describe(e));
             if (!next.equals(problem) && !Thread.currentThread().isInterrupted()) {
-                LOG.warn("the application cannot {}: {}", name, next.get(), Faults.withoutMessages(e));
+                LOG.warn("the application cannot {}: {}", name, next.get(), HandlerFaults.withoutMessages(e));
             }
             problem = next;
             failures = Math.min(failures + 1, MAX_DOUBLINGS);

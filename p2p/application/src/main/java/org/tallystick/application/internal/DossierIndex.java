@@ -195,6 +195,6 @@ final class DossierIndex {
 
     private LedgerBusyException lost(SQLException fault) {
         hasTables = false; // they may have been dropped
-        return Database.busy(fault);
+        return SqlConnections.busy(fault);
     }
 }

@@ -1,7 +1,5 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.contract.attachments.AttachmentRecords;
-import org.tallystick.model.Hash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +17,9 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.FailureOf;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
+import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.batch.BatchContract.Part;
+import org.tallystick.model.Hash;
 
 /** An order with its checked steps. */
 record OrderContent(RunningKit kit, Summary summary, FiledOrder filed, List<ApprovalsContract.Step> steps)

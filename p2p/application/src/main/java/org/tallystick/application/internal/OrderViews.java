@@ -91,7 +91,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes) {
         } catch (LedgerBusyException e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.warn("the notes of the order {} failed", order.summary().order(), Faults.withoutMessages(e));
+            LOG.warn("the notes of the order {} failed", order.summary().order(), HandlerFaults.withoutMessages(e));
             return List.of(Note.warning("NotesUnavailable"));
         }
     }
@@ -145,7 +145,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes) {
         Map<String, String> text = new TreeMap<>();
         decoderOf(failure.contract()).ifPresent(decoder -> {
             try {
-                for (String language : Faults.LANGUAGES) {
+                for (String language : HandlerFaults.LANGUAGES) {
                     text.put(language, decoder.schema().describe(decoder.reason(failure.reverted()), language));
                 }
             } catch (MalformedException e) {

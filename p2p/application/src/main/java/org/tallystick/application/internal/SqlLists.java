@@ -16,7 +16,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlProjection;
 
 /** {@link Lists} over the projection's database. */
-record SqlLists(ServiceLink link, SqlProjection projection, Database database, Queue<String> missingIndexes)
+record SqlLists(ServiceLink link, SqlProjection projection, SqlConnections database, Queue<String> missingIndexes)
         implements Lists {
     private static final Logger LOG = LoggerFactory.getLogger(SqlLists.class);
     private static final Duration POLL = Duration.ofMillis(10);
@@ -25,7 +25,7 @@ record SqlLists(ServiceLink link, SqlProjection projection, Database database, Q
     /** The classes of SQL states for wrong data, wrong syntax or names, and H2's own for wrong arguments. */
     private static final List<String> AUTHORS_FAULTS = List.of("22", "42", "9001");
 
-    SqlLists(ServiceLink link, SqlProjection projection, Database database) {
+    SqlLists(ServiceLink link, SqlProjection projection, SqlConnections database) {
         this(link, projection, database, new ConcurrentLinkedQueue<>());
     }
 
@@ -45,7 +45,7 @@ record SqlLists(ServiceLink link, SqlProjection projection, Database database, Q
         for (int left = missingIndexes.size(); left > 0; left--) {
             Optional.ofNullable(missingIndexes.poll()).ifPresent(sql -> {
                 try {
-                    database.write(connection -> Database.update(connection, sql));
+                    database.write(connection -> SqlConnections.update(connection, sql));
                 } catch (SQLException e) {
                     LOG.warn("an index cannot be made: {}", SafeText.line(e.getMessage()));
                     missingIndexes.add(sql);
@@ -59,13 +59,13 @@ record SqlLists(ServiceLink link, SqlProjection projection, Database database, Q
         awaitHeight(link.ledger().head().height());
         makeIndexes();
         try {
-            return database.read(connection -> Database.select(connection, sql, mapper, arguments));
+            return database.read(connection -> SqlConnections.select(connection, sql, mapper, arguments));
         } catch (SQLException e) {
             if (AUTHORS_FAULTS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
                 LOG.warn("a query is wrong: {}", SafeText.line(e.getMessage())); // it has only what the ledger has
                 throw new IllegalStateException("the query is wrong (SQL state " + e.getSQLState() + ")", e);
             }
-            throw Database.busy(e);
+            throw SqlConnections.busy(e);
         }
     }
 

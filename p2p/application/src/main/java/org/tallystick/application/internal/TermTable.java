@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.tallystick.model.Hash;
 
 /** The SQL of the index of dossiers, for H2 and PostgreSQL. The projection deletes its rows with their attachment. */
-record TermTable(Database database) {
+record TermTable(SqlConnections database) {
     static final String NAME = "kit_terms";
     static final String COMMITMENT = "commitment";
 
@@ -48,27 +48,27 @@ record TermTable(Database database) {
     /** Creates what is missing. A cursor never outlives the rows that it speaks of. */
     void create() throws SQLException {
         database.write(sql -> {
-            Database.update(
+            SqlConnections.update(
                     sql,
                     "create table if not exists kit_cursors"
                             + " (scope varchar(32) primary key, changes bigint not null, witness varchar(64) not null)");
             return null;
         });
         if (!exists()) {
-            database.write(sql -> Database.update(sql, "delete from kit_cursors"));
-            database.write(sql -> Database.update(
+            database.write(sql -> SqlConnections.update(sql, "delete from kit_cursors"));
+            database.write(sql -> SqlConnections.update(
                     sql,
                     "create table if not exists " + NAME + " (term varchar(32) not null, filing bigint not null,"
                             + " dossier varchar(64) not null, version integer not null, " + COMMITMENT
                             + " varchar(64) not null, scope varchar(32) not null, primary key (term, filing))"));
         }
-        database.write(sql -> Database.update(
+        database.write(sql -> SqlConnections.update(
                 sql, "create index if not exists kit_terms_by_commitment on " + NAME + " (" + COMMITMENT + ")"));
     }
 
     private boolean exists() throws SQLException {
         try {
-            database.read(sql -> Database.select(sql, ROWS + " where 1 = 0", TermTable::row));
+            database.read(sql -> SqlConnections.select(sql, ROWS + " where 1 = 0", TermTable::row));
             return true;
         } catch (SQLException e) {
             if (String.valueOf(e.getSQLState()).startsWith("42")) { // no such table
@@ -80,7 +80,7 @@ record TermTable(Database database) {
 
     Optional<Cursor> cursor(String scope) throws SQLException {
         return database
-                .read(sql -> Database.select(
+                .read(sql -> SqlConnections.select(
                         sql,
                         "select changes, witness from kit_cursors where scope = ?",
                         row -> new Cursor(row.getLong(1), row.getString(2)),
@@ -91,9 +91,9 @@ record TermTable(Database database) {
 
     void reset(String scope, Cursor start) throws SQLException {
         database.write(sql -> {
-            Database.update(sql, "delete from kit_cursors where scope = ?", scope);
-            Database.update(sql, "delete from " + NAME + " where scope = ?", scope);
-            return Database.update(
+            SqlConnections.update(sql, "delete from kit_cursors where scope = ?", scope);
+            SqlConnections.update(sql, "delete from " + NAME + " where scope = ?", scope);
+            return SqlConnections.update(
                     sql, "insert into kit_cursors values (?, ?, ?)", scope, start.change(), start.witness());
         });
     }
@@ -101,7 +101,7 @@ record TermTable(Database database) {
     /** Applies an update and moves the cursor in one transaction; does nothing if another process has moved it. */
     void apply(String scope, Cursor from, Cursor to, TermUpdate update) throws SQLException {
         database.write(sql -> {
-            int moved = Database.update(
+            int moved = SqlConnections.update(
                     sql,
                     "update kit_cursors set changes = ?, witness = ? where scope = ? and changes = ?",
                     to.change(),
@@ -109,9 +109,10 @@ record TermTable(Database database) {
                     scope,
                     from.change());
             if (moved == 1) {
-                Database.updateEach(sql, "insert into " + NAME + " values (?, ?, ?, ?, ?, ?)", update.added);
-                Database.updateEach(sql, "delete from " + NAME + " where term = ? and filing = ?", update.removedTerms);
-                Database.updateEach(
+                SqlConnections.updateEach(sql, "insert into " + NAME + " values (?, ?, ?, ?, ?, ?)", update.added);
+                SqlConnections.updateEach(
+                        sql, "delete from " + NAME + " where term = ? and filing = ?", update.removedTerms);
+                SqlConnections.updateEach(
                         sql, "delete from " + NAME + " where " + COMMITMENT + " = ?", update.removedVersions);
             }
             return null;
@@ -124,7 +125,7 @@ record TermTable(Database database) {
         alsoTerms.forEach(also ->
                 where.and("exists (select 1 from " + NAME + " o where o.term = ? and o.filing = t.filing)", also));
         String query = ROWS + " t" + where.sql() + "order by term, filing limit " + max;
-        return database.read(sql -> Database.select(sql, query, TermTable::row, where.arguments()));
+        return database.read(sql -> SqlConnections.select(sql, query, TermTable::row, where.arguments()));
     }
 
     /** All rows of some terms. */
@@ -132,7 +133,7 @@ record TermTable(Database database) {
         List<TermRow> rows = new ArrayList<>();
         for (List<String> some : Chunks.of(terms, TERMS_PER_QUERY)) {
             String query = ROWS + " where term in (" + String.join(", ", Collections.nCopies(some.size(), "?")) + ")";
-            rows.addAll(database.read(sql -> Database.select(sql, query, TermTable::row, some.toArray())));
+            rows.addAll(database.read(sql -> SqlConnections.select(sql, query, TermTable::row, some.toArray())));
         }
         return rows;
     }

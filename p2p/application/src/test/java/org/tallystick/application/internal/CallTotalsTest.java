@@ -1,24 +1,31 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.Amount;
-import org.tallystick.schema.FieldType;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.schema.RecordType;
-import org.tallystick.schema.RecordValue;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.tallystick.application.KitOperations.AmountSum;
 import org.tallystick.application.KitOperations.CallTotal;
+import org.tallystick.model.Amount;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
 
 class CallTotalsTest {
     private static final RecordType GRANT = new RecordType(
             "Grant",
             List.of(
                     new RecordType.Field(
-                            "measure", new FieldType.Choice("Measure", List.of("MONEY", "USES")), false, Optional.empty()),
+                            "measure",
+                            new FieldType.Choice("Measure", List.of("MONEY", "USES")),
+                            false,
+                            Optional.empty()),
                     new RecordType.Field(
-                            "amount", FieldType.Basic.AMOUNT, false, Optional.of("measure: MONEY=EUR/100, USES=uses"))));
+                            "amount",
+                            FieldType.Basic.AMOUNT,
+                            false,
+                            Optional.of("measure: MONEY=EUR/100, USES=uses"))));
 
     @Test
     void sumsEachUnitApartAndBeyondALong() {
@@ -29,8 +36,8 @@ class CallTotalsTest {
         }
         totals.add("rights", Optional.empty());
 
-        List<AmountSum> sums =
-                List.of(new AmountSum("amount", "EUR/100", "18446744073709551614"), new AmountSum("amount", "uses", "3"));
+        List<AmountSum> sums = List.of(
+                new AmountSum("amount", "EUR/100", "18446744073709551614"), new AmountSum("amount", "uses", "3"));
         assertThat(totals.totals())
                 .containsExactly(new CallTotal("rights", "Grant", 3, sums), new CallTotal("rights", "", 1, List.of()));
     }

@@ -1,16 +1,17 @@
 package org.tallystick.application.internal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
-import java.util.List;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.PersonalCodec;
-import org.tallystick.application.DossierContract.Shelf;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class CatalogueTest {
     record Payee(String iban) {}

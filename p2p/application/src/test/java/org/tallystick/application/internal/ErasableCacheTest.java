@@ -1,9 +1,10 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.Hash;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.model.Hash;
 
 class ErasableCacheTest {
     private static final Hash FIRST = Hash.ofWords(1, 0, 0, 0);

@@ -1,21 +1,22 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.contract.attachments.AttachmentRecords;
-import org.tallystick.application.DossierContract.DossierId;
-import org.tallystick.model.Hash;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.DossierContract.Shelf;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.DossierContract.DossierHead;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.Shelf;
+import org.tallystick.application.DossierContract.StoredVersion;
+import org.tallystick.application.DossierContract.Verdict;
 import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.DossierContract.VersionStatus;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.tallystick.application.DossierContract.DossierHead;
-import org.tallystick.application.DossierContract.Verdict;
-import org.tallystick.application.DossierContract.StoredVersion;
 import org.tallystick.application.DossierContract.WhileLast;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.model.Hash;
 
 class ErasureStepsTest {
     private final ErasureSteps steps = new ErasureSteps();
@@ -40,7 +41,8 @@ class ErasureStepsTest {
 
     private List<Integer> erasedByStep() {
         return steps.steps().stream()
-                .map(step -> (AttachmentRecords.Erase) step.calls().get(step.calls().size() - 1))
+                .map(step ->
+                        (AttachmentRecords.Erase) step.calls().get(step.calls().size() - 1))
                 .map(erase -> erase.commitments().size())
                 .toList();
     }

@@ -1,15 +1,16 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.contract.approvals.ApprovalsContract;
-import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.model.Bytes;
-import org.tallystick.model.Hash;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 class FiledOrderTest {
     private static final List<ApprovalsContract.Step> STEPS = List.of(step("first"), step("second"));
@@ -32,7 +33,8 @@ class FiledOrderTest {
     @Test
     void onlyTheSignedStepsAreRead() {
         assertThat(ORDER.steps(FiledOrder.encode(STEPS))).contains(STEPS);
-        assertThat(ORDER.steps(FiledOrder.encode(List.of(step("first"), step("other"))))).isEmpty();
+        assertThat(ORDER.steps(FiledOrder.encode(List.of(step("first"), step("other")))))
+                .isEmpty();
     }
 
     @Test

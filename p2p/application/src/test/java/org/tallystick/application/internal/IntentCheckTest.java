@@ -1,24 +1,26 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.model.AccountId;
-import org.tallystick.application.DossierContract;
-import org.tallystick.model.Hash;
-import java.time.Instant;
-import org.tallystick.application.DossierContract.Intent;
-import java.util.List;
-import java.util.Optional;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.contract.Signed;
-import org.tallystick.crypto.Signer;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.DossierContract.Intent;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Signed;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 class IntentCheckTest {
     private static final Intent INTENT = new Intent("town", "Pay", Hash.ZERO, 1, Instant.EPOCH, Optional.empty());
     private static final PrivateKey KEY = PrivateKey.fromSeed(Hash.ZERO.toArray());
-    private static final PrivateKey OTHER = PrivateKey.fromSeed(Hash.ofWords(1, 0, 0, 0).toArray());
+    private static final PrivateKey OTHER =
+            PrivateKey.fromSeed(Hash.ofWords(1, 0, 0, 0).toArray());
     private static final AccountId CALLER = AccountCodec.idOf(KEY.publicKey());
 
     private static Signed<Intent> check(Hash signedFor, Signer... signers) {
@@ -40,7 +42,8 @@ class IntentCheckTest {
         Instant latest = Instant.EPOCH.plus(IntentCheck.MAX_VALIDITY);
         IntentCheck.requireInTime(latest, Instant.EPOCH);
         for (Instant end : List.of(Instant.EPOCH.minusMillis(1), latest.plusMillis(1), Instant.MAX)) {
-            assertThatThrownBy(() -> IntentCheck.requireInTime(end, Instant.EPOCH)).hasMessage("RequestExpired");
+            assertThatThrownBy(() -> IntentCheck.requireInTime(end, Instant.EPOCH))
+                    .hasMessage("RequestExpired");
         }
     }
 }

@@ -1,12 +1,13 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Hash;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.time.Instant;
 import java.util.stream.IntStream;
-import org.tallystick.api.LedgerBusyException;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
 
 class RateLimitTest {
     private final RateLimit limit = new RateLimit(20);

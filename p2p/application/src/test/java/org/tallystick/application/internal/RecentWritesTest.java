@@ -1,21 +1,22 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.AccountId;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.tallystick.model.Bytes;
-import java.util.concurrent.CompletableFuture;
-import org.tallystick.model.Hash;
-import java.time.Instant;
-import org.tallystick.application.DossierContract.Intent;
-import org.tallystick.application.DossierContract.IntentId;
-import org.tallystick.api.LedgerBusyException;
-import java.util.List;
-import org.tallystick.application.Operation;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.DossierContract.Intent;
+import org.tallystick.application.DossierContract.IntentId;
+import org.tallystick.application.Operation;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 class RecentWritesTest {
     private static final IntentId ID = new IntentId(new AccountId(Hash.ZERO), 1);

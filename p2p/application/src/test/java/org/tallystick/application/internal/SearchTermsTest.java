@@ -1,14 +1,15 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.Bytes;
-import org.tallystick.application.Dossiers.Index;
-import org.tallystick.application.Dossiers.Kind;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
-import org.tallystick.crypto.Sha256;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 
 class SearchTermsTest {
     record Tenant(String number, String name) {}

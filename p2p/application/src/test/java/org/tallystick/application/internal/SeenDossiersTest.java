@@ -1,10 +1,11 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.Hash;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.model.Hash;
 
 class SeenDossiersTest {
     private final SeenDossiers seen = new SeenDossiers();

@@ -1,10 +1,11 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.api.LedgerBusyException;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerBusyException;
 
 class TermLocksTest {
     private final TermLocks locks = new TermLocks();

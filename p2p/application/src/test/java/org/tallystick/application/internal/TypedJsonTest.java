@@ -1,18 +1,19 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.Amount;
-import org.tallystick.model.Hash;
-import java.util.List;
-import java.time.LocalDate;
-import org.tallystick.codec.MalformedException;
-import java.util.Map;
-import org.tallystick.model.MaxItems;
-import org.tallystick.application.Operation;
-import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Operation;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxItems;
 
 class TypedJsonTest {
     sealed interface Shape {}
@@ -66,8 +67,9 @@ class TypedJsonTest {
                 "{\"age\":201}", "Adult must be a valid Adult",
                 "[\"secret\"]", "Adult must be an object",
                 "{secret", "this is not JSON of at most 4 MiB, with whole numbers only");
-        errors.forEach((json, message) ->
-                assertThatThrownBy(() -> TypedJson.read(Adult.class, json)).hasMessage(message).hasNoCause());
+        errors.forEach((json, message) -> assertThatThrownBy(() -> TypedJson.read(Adult.class, json))
+                .hasMessage(message)
+                .hasNoCause());
     }
 
     @Test
@@ -86,6 +88,7 @@ class TypedJsonTest {
 
     @Test
     void whatIsStoredMayHaveMembersOfOtherVersions() throws MalformedException {
-        assertThat(TypedJson.readStored(Adult.class, "{\"age\":\"20\",\"more\":1}")).isEqualTo(new Adult(20));
+        assertThat(TypedJson.readStored(Adult.class, "{\"age\":\"20\",\"more\":1}"))
+                .isEqualTo(new Adult(20));
     }
 }

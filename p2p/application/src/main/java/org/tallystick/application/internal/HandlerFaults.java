@@ -19,16 +19,16 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.LedgerException;
 
 /** Decides what callers and logs learn of a fault. The message of an unknown exception may quote personal data, so neither does. */
-final class Faults {
+final class HandlerFaults {
     static final List<String> LANGUAGES = List.of("en", "nl");
 
-    private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HandlerFaults.class);
     private static final int MAX_CAUSES = 8;
 
     /** Reverts that say the service's mandate is incomplete or withdrawn; the operator must hear of them. */
     private static final Set<String> OF_MANDATE = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
 
-    private Faults() {}
+    private HandlerFaults() {}
 
     /**
      * The exception for the gateway.

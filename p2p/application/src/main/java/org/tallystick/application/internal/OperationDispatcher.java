@@ -1,6 +1,5 @@
 package org.tallystick.application.internal;
 
-import org.tallystick.model.LedgerException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -35,9 +34,10 @@ import org.tallystick.contract.Signed;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 
 /** Takes a request through its checks to its handler, and into the journal. Safe for use by several threads; blocks. */
-final class Dispatcher {
+final class OperationDispatcher {
     /** The caller, and the person behind its key if there is one. The name is read only when a handler asks. */
     private record Caller(RunningKit kit, AccountId caller, Optional<Hash> person) implements Request {
         @Override
@@ -56,7 +56,7 @@ final class Dispatcher {
     private final ReadingJournal readings;
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
 
-    Dispatcher(RunningKit kit) {
+    OperationDispatcher(RunningKit kit) {
         this.kit = kit;
         this.readings = new ReadingJournal(kit.link());
     }
@@ -74,7 +74,7 @@ final class Dispatcher {
             Caller caller = new Caller(kit, account, kit.personOf(account));
             return operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
-            throw Faults.forCaller(operation.name(), e, /* isStaff= */ false);
+            throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
         }
     }
 
@@ -181,7 +181,7 @@ final class Dispatcher {
 
     private static Bytes jsonOf(Registered operation, Object answer, Throwable fault) {
         if (fault != null) {
-            throw Faults.forCaller(
+            throw HandlerFaults.forCaller(
                     operation.name(),
                     fault instanceof RuntimeException known ? known : new CompletionException(fault),
                     false);
@@ -193,7 +193,7 @@ final class Dispatcher {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            throw Faults.forCaller(operation.name(), e, caller.isStaff());
+            throw HandlerFaults.forCaller(operation.name(), e, caller.isStaff());
         }
     }
 

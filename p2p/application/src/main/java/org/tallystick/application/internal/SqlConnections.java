@@ -18,7 +18,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** Runs SQL in transactions, and keeps a few idle connections. Safe for use by several threads. */
-final class Database implements AutoCloseable {
+final class SqlConnections implements AutoCloseable {
     private static final int MAX_IDLE = 4;
     private static final int QUERY_TIMEOUT_SECONDS = 30;
 
@@ -32,7 +32,7 @@ final class Database implements AutoCloseable {
     private final Deque<Connection> idle = new ArrayDeque<>(); // guarded by this
     private boolean isClosed; // guarded by this
 
-    Database(DataSource source) {
+    SqlConnections(DataSource source) {
         this.source = source;
     }
 
@@ -152,7 +152,7 @@ final class Database implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        idle.forEach(Database::drop);
+        idle.forEach(SqlConnections::drop);
         idle.clear();
     }
 }

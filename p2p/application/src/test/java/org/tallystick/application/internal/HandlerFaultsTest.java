@@ -1,0 +1,46 @@
+package org.tallystick.application.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.RevertedException;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.LedgerException;
+
+class HandlerFaultsTest {
+    @Test
+    void noMessageOfAnUnknownFaultReachesCallerOrLog() {
+        RuntimeException fault = new IllegalArgumentException("Zoë", new IOException("Zoë"));
+
+        assertThat(HandlerFaults.forCaller("Pay", fault, true))
+                .isExactlyInstanceOf(IllegalStateException.class)
+                .hasStackTraceContaining("IOException")
+                .satisfies(
+                        thrown -> assertThat(Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause))
+                                .noneMatch(cause -> cause.getMessage().contains("Zoë")));
+        assertThat(HandlerFaults.describe(fault)).doesNotContain("Zoë");
+    }
+
+    @Test
+    void onlyStaffLearnMoreOfARevertThanItsCode() {
+        RuntimeException revert = new CompletionException(new RevertedException("NotEnoughLeft", "300 granted"));
+
+        assertThat(((OperationRejectedException) HandlerFaults.forCaller("Pay", revert, false)).values())
+                .isEmpty();
+        assertThat(((OperationRejectedException) HandlerFaults.forCaller("Pay", revert, true)).values())
+                .containsKey("text");
+    }
+
+    @Test
+    void whatMayPassIsBusy() {
+        assertThat(HandlerFaults.forCaller("Pay", new LedgerException("the device is away"), false))
+                .isInstanceOf(LedgerBusyException.class);
+        assertThat(HandlerFaults.forCaller("Pay", new RevertedException("IndexBehind", ""), false))
+                .isInstanceOf(LedgerBusyException.class);
+    }
+}
