@@ -2,8 +2,12 @@ package org.tallystick.application;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Edit;
@@ -60,11 +64,24 @@ final class Club extends Application {
     static final Index<Remark> BY_SENDER = Index.of(Remark.class, "from", remark -> List.of(remark.from()));
     static final Index<Vendor> BY_NAME = Index.unique(Vendor.class, "name", vendor -> List.of(vendor.name()));
 
-    private final OrderKind change;
+    final OrderKind change;
+    private final Queue<BiConsumer<Kit, Clerk>> tasks = new ConcurrentLinkedQueue<>();
 
     /** @param onEnded follows each order */
     Club(BiConsumer<Orders.Content, Clerk> onEnded) {
         change = OrderKind.of("change", "officer").notes(Club::notes).onEnded(onEnded);
+    }
+
+    /** Runs a test's code as a task of the application, and throws what that throws. */
+    void asTask(BiConsumer<Kit, Clerk> task) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        tasks.add((kit, clerk) -> done.completeAsync(
+                () -> {
+                    task.accept(kit, clerk);
+                    return null;
+                },
+                Runnable::run));
+        done.join();
     }
 
     @Override
@@ -78,6 +95,9 @@ final class Club extends Application {
         club.keep(Kind.of(Vendor.class).listed().selfRegistered().with(BY_NAME).searchedBy(one -> List.of(one.name())));
         club.keep(Kind.of(Remark.class).with(BY_SENDER));
         club.order(change);
+        club.every(
+                Duration.ofMillis(20),
+                clerk -> Optional.ofNullable(tasks.poll()).ifPresent(task -> task.accept(club.kit(), clerk)));
         club.oversight("officer", "auditor");
         defineOrders(club, club.kit().dossiers());
         defineOthers(club, club.kit().dossiers());

@@ -10,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.RevertedException;
 import org.tallystick.application.Club.AcceptVendors;
 import org.tallystick.application.Club.ChangeIban;
 import org.tallystick.application.Club.DraftFellows;
@@ -38,8 +41,11 @@ import org.tallystick.application.Club.LeaveRemark;
 import org.tallystick.application.Club.MyRemarks;
 import org.tallystick.application.Club.PhotoOf;
 import org.tallystick.application.Club.RegisterVendor;
+import org.tallystick.application.Club.Remark;
 import org.tallystick.application.Club.Stumble;
 import org.tallystick.application.Club.TellName;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Page;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.KitOperations.CallTotal;
 import org.tallystick.application.KitOperations.CallView;
@@ -48,6 +54,8 @@ import org.tallystick.application.KitOperations.FailureView;
 import org.tallystick.application.KitOperations.FieldChange;
 import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.KitOperations.ListOrders;
+import org.tallystick.application.KitOperations.OrderCalls;
+import org.tallystick.application.KitOperations.OrderStanding;
 import org.tallystick.application.KitOperations.OrderView;
 import org.tallystick.application.KitOperations.ShowChange;
 import org.tallystick.application.KitOperations.ShowOrder;
@@ -58,8 +66,15 @@ import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.application.Orders.Standing;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.contract.Blob;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -69,13 +84,14 @@ class OneOrganisationTest {
     private final List<Hash> ended = new CopyOnWriteArrayList<>();
     private final AtomicBoolean hooksFail = new AtomicBoolean();
     private final AtomicInteger failedHooks = new AtomicInteger();
+    private Club club;
     private KitFixture fixture;
     private ApplicationClient anna;
     private ApplicationClient bram;
 
     @BeforeAll
     void open(@TempDir Path directory) {
-        fixture = new KitFixture(directory, () -> new Club(this::hook), "club");
+        fixture = new KitFixture(directory, this::newClub, "club");
         fixture.open(mandate -> mandate);
         anna = fixture.staff(0, "anna", "officer");
         bram = fixture.staff(0, "bram", "officer");
@@ -85,6 +101,11 @@ class OneOrganisationTest {
     @AfterAll
     void close() {
         fixture.close();
+    }
+
+    private Club newClub() {
+        club = new Club(this::hook);
+        return club;
     }
 
     private void hook(Orders.Content order, Clerk clerk) {
@@ -355,6 +376,84 @@ class OneOrganisationTest {
         assertThat(bram.call(ShowSteps.of(order, 0)).next()).contains(50);
         assertThat(bram.approve(order).done()).isEqualTo(size);
         assertThat(anna.call(new FindFellows("9100017"))).hasSize(1);
+    }
+
+    @Test
+    void theServiceGoesOnFromTheStepThatTheLedgerNames() {
+        Hash order =
+                anna.prepare(new DraftFellows(List.of(new Fellow("190", "Ida", ""), new Fellow("191", "Jan", ""))));
+        List<ApprovalsContract.Step> steps = anna.call(new OrderCalls(order, 0)).steps();
+        Summary summary = anna.call(new OrderStanding(order));
+        club.asTask((kit, clerk) -> assertThat(kit.orders().open(club.change))
+                .anyMatch(open -> open.summary().order().equals(order)));
+        PrivateKey key = fixture.key(0, "approver");
+        AccountClient registrar = fixture.ledger(0).account(fixture.key(0, "sign-in"));
+        AccountId approver = fixture.account(0, "approver");
+        Instant until = fixture.clock().instant().plusSeconds(600);
+        Signed<ApprovalsContract.ApproveOrder> approval = new ApprovalsContract()
+                .codec()
+                .sign(
+                        fixture.ledger(0).chainId(),
+                        new ApprovalsContract.ApproveOrder(
+                                summary.office(), order, summary.hash(), 1, until, Optional.empty()),
+                        approver,
+                        key);
+
+        // Another relays the approval and the first step, as an earlier process of the service would have.
+        registrar
+                .callAll(
+                        new ApprovalsContract.Enrol("club", approver, KitFixture.person("bram")),
+                        new AccessContract.GrantToGuest(
+                                new AccessContract.Holder("officer", approver, "club"),
+                                new AccessContract.Terms(Optional.of(until), Amount.ZERO)),
+                        new ApprovalsContract.Approve(approval))
+                .join()
+                .resultOrThrow();
+        registrar.call(ApprovalsContract.runsOf(order, steps).get(0)).join();
+
+        assertThat(anna.awaitEnd(order).done()).isEqualTo(2);
+        club.asTask((kit, clerk) -> assertThat(
+                        kit.orders().find(order).orElseThrow().carriedOut(DossierContract.Adopt.class))
+                .hasSize(2));
+    }
+
+    @Test
+    void versionsHaveAHistoryAndComeInPages() {
+        AccountId from = fixture.account(0, "pager");
+        club.asTask((kit, clerk) -> {
+            Version<Remark> first = clerk.file(Edit.create(new Remark(from, "a")));
+            clerk.file(Edit.create(new Remark(from, "b")));
+            clerk.file(first.revise(new Remark(from, "c")));
+
+            assertRefused("Overtaken", () -> clerk.file(first.revise(new Remark(from, "d"))));
+            assertThat(kit.dossiers().history(first.id(), Remark.class))
+                    .extracting(version -> version.value().text())
+                    .containsExactly("c", "a");
+            Page<Remark> page = kit.dossiers().lookup(Club.BY_SENDER, from, 0, 1);
+            Page<Remark> last =
+                    kit.dossiers().lookup(Club.BY_SENDER, from, page.next().orElseThrow(), 1);
+            assertThat(page.versions().get(0).value().text()).isEqualTo("b");
+            assertThat(last.versions().get(0).value().text()).isEqualTo("c");
+            assertThat(last.next()).isEmpty();
+        });
+    }
+
+    @Test
+    void aClerksCallsAreAllOrNoneOrEachOnItsOwn() {
+        club.asTask((kit, clerk) -> {
+            Version<Fellow> draft = clerk.draft(Edit.create(new Fellow("200", "Kees", "")));
+            Call<?> reverting = kit.dossiers().whileCurrent(draft);
+            Edit<Remark> remark = Edit.create(new Remark(kit.service(), "never"));
+
+            assertThatThrownBy(() -> clerk.file(remark, reverting)).isInstanceOf(RevertedException.class);
+            assertThat(kit.dossiers().find(remark.id(), Remark.class)).isEmpty();
+            assertThatThrownBy(() -> clerk.callEach(List.of(reverting))).isInstanceOf(RevertedException.class);
+            clerk.callEach(Collections.nCopies(20, reverting), DossierContract.Overtaken.class);
+
+            assertThat(kit.dossiers().draftOf(draft.id(), Fellow.class)).contains(draft);
+            clerk.discard(draft);
+            assertThat(kit.dossiers().draftOf(draft.id(), Fellow.class)).isEmpty();
+        });
     }
 
     @Test
