@@ -13,8 +13,14 @@ public final class Access {
     private final BiPredicate<Kit, AccountId> rule;
 
     private final int perMinute;
+    private final int perCaller;
 
     private Access(BiPredicate<Kit, AccountId> rule, int perMinute) {
+        this(rule, perMinute, 0);
+    }
+
+    private Access(BiPredicate<Kit, AccountId> rule, int perMinute, int perCaller) {
+        this.perCaller = perCaller;
         this.rule = rule;
         this.perMinute = perMinute;
     }
@@ -48,7 +54,25 @@ public final class Access {
 
     /** The callers of both. Those that a rule accepts do not count towards a rate limit. */
     public Access or(Access other) {
-        return new Access(rule.or(other.rule), Math.max(perMinute, other.perMinute));
+        return new Access(
+                rule.or(other.rule), Math.max(perMinute, other.perMinute), Math.max(perCaller, other.perCaller));
+    }
+
+    /**
+     * The same, and each key that a rule accepts is told to try again beyond some calls a minute. For writes that the service pays.
+     *
+     * @param calls from 1
+     */
+    public Access eachAtMost(int calls) {
+        if (calls < 1) {
+            throw new IllegalArgumentException("a key needs at least 1 call a minute, not " + calls);
+        }
+        return new Access(rule, perMinute, calls);
+    }
+
+    /** The calls a minute of one key that a rule accepts; 0 without a limit. */
+    public int perCaller() {
+        return perCaller;
     }
 
     /** Whether a rule accepts a caller, so that no rate limit applies. May block. */

@@ -196,6 +196,9 @@ public interface Dossiers {
     /** A page of all current versions of one kind, after a position; the first is 0. */
     <T extends Record> Page<T> all(Class<T> kind, long after, int max);
 
+    /** The same, the newest first, before a position; 0 begins with the newest. */
+    <T extends Record> Page<T> newest(Class<T> kind, long before, int max);
+
     /** A page of the drafts of one kind, after a position; the first is 0. */
     <T extends Record> Page<T> drafts(Class<T> kind, long after, int max);
 

@@ -6,7 +6,9 @@ import java.util.Optional;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.Signed;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -41,6 +43,12 @@ public interface Kit {
 
     /** The pseudonym of the person for whom {@link #organisation()} has enrolled a key. */
     Optional<Hash> personOf(AccountId key);
+
+    /**
+     * Whether a statement bears its signer's signatures, for this ledger and the contract of a call. For a check before anything is
+     * stored; it says nothing of the statement's number or end.
+     */
+    boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call);
 
     /** A secret for one use, derived from the service's key; see {@link Secrets}. */
     Hash secret(String use);

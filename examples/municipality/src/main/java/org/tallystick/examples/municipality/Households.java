@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
+import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contracts.entitlement.RightRecords.Card;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Letter;
@@ -76,8 +77,20 @@ public final class Households {
                         .findFirst());
     }
 
-    /** Whose phone has this key. A phone has a key for each right, and any that is active identifies the parent. */
+    /** Whose phone has this key: the one with which it signs in, or that of any right while it is active. */
     public Optional<Addressee> byPhone(AccountId key) {
+        return byPhoneCard(key).or(() -> byHandset(key));
+    }
+
+    /** Whose phone signs in with this key, unless that is blocked, has moved, or its letter was replaced. */
+    public Optional<Addressee> byHandset(AccountId key) {
+        return kit.dossiers().lookup(Handset.BY_PHONE, key).stream()
+                .filter(handset -> handset.value().isAt(key))
+                .flatMap(handset -> byLetter(handset.value().letter()).stream())
+                .findFirst();
+    }
+
+    private Optional<Addressee> byPhoneCard(AccountId key) {
         return phoneCard(key)
                 .map(Card::right)
                 .flatMap(right -> first(Household.BY_RIGHT, right)
@@ -90,6 +103,18 @@ public final class Households {
     /** The active card that a key of a phone is. Reads no dossier. */
     public Optional<Card> phoneCard(AccountId key) {
         return kit.query(new CardOf(key)).filter(card -> card.isActive() && card.medium() == Medium.PHONE);
+    }
+
+    /** The number of the order to erase a household, while that can still be called off. */
+    public Optional<Long> pendingErasure(Version<Household> household) {
+        return kit.query(new EntryOf(household.commitment())).stream()
+                .flatMap(entry -> entry.pendingOrders().stream())
+                .findFirst();
+    }
+
+    /** Whether an erasure waits. Nothing new may be filed about the household then, since it would stay behind. */
+    public boolean isBeingErased(Version<Household> household) {
+        return pendingErasure(household).isPresent();
     }
 
     private Optional<AccountId> phoneOf(AccountId right, Parent parent) {

@@ -19,7 +19,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * The code of a parent's letter, and the keys that follow from it: one to sign in with, and one for each right. No code is stored.
+ * The code of a parent's letter, with which its reader signs in, and the letter's key for each right. Nothing is stored.
  * Safe for use by several threads.
  */
 public final class LetterKeys {
@@ -38,9 +38,11 @@ public final class LetterKeys {
         return code.key("");
     }
 
-    /** The key that activates one right; in the pages {@code keyOfCode(code, right)}. */
-    public static PrivateKey keyFor(PrintedCode code, AccountId right) {
-        return code.key(right.hash().toHex());
+    /** The key that activates one right. It does not follow from the code, so a code that somebody has kept opens no later right. */
+    public PrivateKey keyFor(Guardian guardian, AccountId right) {
+        return PrivateKey.fromSeed(secrets.apply("letter key " + guardian.salt().toHex() + " "
+                        + right.hash().toHex())
+                .toArray());
     }
 
     /** A parent with a new letter. */
@@ -61,7 +63,7 @@ public final class LetterKeys {
 
     /** The account that the ledger knows as a parent's letter for one right. */
     public AccountId accountFor(Guardian guardian, AccountId right) {
-        return AccountCodec.idOf(keyFor(code(guardian), right).publicKey());
+        return AccountCodec.idOf(keyFor(guardian, right).publicKey());
     }
 
     /** The one or two calls that grant a member a right, with the letters of those who may open it. */

@@ -134,7 +134,8 @@ public final class Town {
 
     /** Callers that are an active key of a phone. */
     public Access holders() {
-        return Access.of(caller -> households().phoneCard(caller).isPresent());
+        return Access.of(caller -> households().phoneCard(caller).isPresent()
+                || households().byHandset(caller).isPresent());
     }
 
     /** The parent whose phone asks; refuses the operation with {@code NotAllowed} for other callers. */

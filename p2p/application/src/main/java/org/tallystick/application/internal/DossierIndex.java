@@ -185,6 +185,14 @@ final class DossierIndex {
         }
     }
 
+    List<TermRow> rowsBefore(String term, long before, int max) {
+        try {
+            return table.rowsBefore(term, before, max);
+        } catch (SQLException e) {
+            throw lost(e);
+        }
+    }
+
     List<TermRow> rows(List<String> anyTerms) {
         try {
             return table.rows(anyTerms);

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.DossierHead;
@@ -127,14 +128,25 @@ record DossierStore(
         return page(kind, searchable().terms().ofDrafts(catalogue.of(kind).type()), Stage.DRAFT, after, max);
     }
 
+    @Override
+    public <T extends Record> Page<T> newest(Class<T> kind, long before, int max) {
+        String term = searchable().terms().ofKind(catalogue.of(kind).type());
+        long start = before == 0 ? Long.MAX_VALUE : before;
+        return page(kind, position -> searchable().rowsBefore(term, position, max + 1), Stage.CURRENT, start, max);
+    }
+
     private <T> Page<T> page(Class<T> kind, String term, Stage stage, long after, int max) {
+        return page(kind, position -> searchable().rows(term, List.of(), position, max + 1), stage, after, max);
+    }
+
+    private <T> Page<T> page(Class<T> kind, LongFunction<List<TermRow>> rowsFrom, Stage stage, long after, int max) {
         requirePageSize(max);
         searchable().catchUp();
         List<Version<T>> found = new ArrayList<>();
         long position = after;
         List<TermRow> rows;
         do {
-            rows = searchable().rows(term, List.of(), position, max + 1);
+            rows = rowsFrom.apply(position);
             for (TermRow row : rows) {
                 Optional<Version<T>> version = inStage(row, stage, kind);
                 if (version.isPresent() && found.size() == max) {

@@ -15,6 +15,7 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
@@ -38,19 +39,24 @@ final class IntentCheck {
             Optional<AccountRecord> keys,
             Intent intent,
             List<TransactionSignature> signatures) {
-        byte[] message = codec.message(chainId, intent, caller).toArray();
+        Operation.require(isSigned(codec.message(chainId, intent, caller), caller, keys, signatures), "WrongSignature");
+        return new Signed<>(chainId, codec.id().name(), intent, caller, signatures);
+    }
+
+    /** Whether enough keys of an account, and no others, have signed a message. */
+    boolean isSigned(
+            Bytes content, AccountId caller, Optional<AccountRecord> keys, List<TransactionSignature> signatures) {
+        byte[] message = content.toArray();
         Predicate<PublicKey> isCallers =
                 key -> keys.map(account -> account.keys().contains(key))
                         .orElseGet(() -> AccountCodec.idOf(key).equals(caller));
         long signers =
                 signatures.stream().map(TransactionSignature::key).distinct().count();
-        boolean isSigned = signers == signatures.size()
+        return signers == signatures.size()
                 && signers >= keys.map(AccountRecord::threshold).orElse(1)
                 && signatures.stream()
                         .allMatch(signed -> isCallers.test(signed.key())
                                 && verifier.verify(signed.key(), message, signed.signature()));
-        Operation.require(isSigned, "WrongSignature");
-        return new Signed<>(chainId, codec.id().name(), intent, caller, signatures);
     }
 
     static void requireInTime(Instant validUntil, Instant now) {

@@ -50,11 +50,15 @@ final class OperationDispatcher {
         }
     }
 
+    /** Calls a minute of all keys that a rule accepts; it only bounds the table that counts them. */
+    private static final int MAX_OF_KNOWN = 100_000;
+
     private final RunningKit kit;
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
     private final ReadingJournal readings;
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
+    private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
 
     OperationDispatcher(RunningKit kit) {
         this.kit = kit;
@@ -96,6 +100,10 @@ final class OperationDispatcher {
         if (!guarded(operation, caller, () -> access.accepts(kit, caller.caller()))) {
             Operation.require(access.perMinute() > 0, "NotAllowed");
             limits.computeIfAbsent(operation.name(), name -> new RateLimit(access.perMinute()))
+                    .admit(caller.caller(), kit.now());
+        } else if (access.perCaller() > 0) {
+            limitsOfKnown
+                    .computeIfAbsent(operation.name(), name -> new RateLimit(MAX_OF_KNOWN, access.perCaller()))
                     .admit(caller.caller(), kit.now());
         }
     }

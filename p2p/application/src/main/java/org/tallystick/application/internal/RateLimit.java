@@ -12,11 +12,17 @@ final class RateLimit {
     private static final long MINUTE_MILLIS = 60_000;
 
     private final int perMinute;
+    private final int perCaller;
     private final Map<AccountId, Integer> byCaller = new HashMap<>(); // at most perMinute entries
     private long minute;
     private int total;
 
     RateLimit(int perMinute) {
+        this(perMinute, perMinute / SHARES);
+    }
+
+    RateLimit(int perMinute, int perCaller) {
+        this.perCaller = perCaller;
         this.perMinute = perMinute;
     }
 
@@ -28,7 +34,7 @@ final class RateLimit {
             total = 0;
             byCaller.clear();
         }
-        if (total >= perMinute || byCaller.getOrDefault(caller, 0) >= perMinute / SHARES) {
+        if (total >= perMinute || byCaller.getOrDefault(caller, 0) >= perCaller) {
             throw new LedgerBusyException("this is asked too often; try again in a minute");
         }
         total++;

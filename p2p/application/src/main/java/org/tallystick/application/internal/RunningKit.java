@@ -18,8 +18,10 @@ import org.tallystick.application.Orders;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.Signed;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.model.AccountId;
@@ -29,6 +31,7 @@ import org.tallystick.model.Hash;
 
 /** The {@link Kit} of one node, and the parts behind it. */
 final class RunningKit implements Kit {
+    private final IntentCheck signatures = new IntentCheck();
     private final ServiceLink link;
     private final String responsible;
     private final Supplier<URI> address;
@@ -115,6 +118,19 @@ final class RunningKit implements Kit {
                         .find(person, StaffName.class)
                         .map(version -> version.value().name())
                         .orElse(""));
+    }
+
+    @Override
+    public boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call) {
+        ContractCodec codec = ledger().state().codec(call);
+        Hash chainId = ledger().chainId();
+        return signed.ledger().equals(chainId)
+                && signed.contract().equals(codec.id().name())
+                && signatures.isSigned(
+                        codec.message(chainId, signed.statement(), signed.signer()),
+                        signed.signer(),
+                        ServiceLink.await(ledger().state().keys(signed.signer())),
+                        signed.signatures());
     }
 
     @Override

@@ -128,6 +128,12 @@ record TermTable(SqlConnections database) {
         return database.read(sql -> SqlConnections.select(sql, query, TermTable::row, where.arguments()));
     }
 
+    /** The last rows of a term before a filing, the newest first. */
+    List<TermRow> rowsBefore(String term, long before, int max) throws SQLException {
+        String query = ROWS + " where term = ? and filing < ? order by term desc, filing desc limit " + max;
+        return database.read(sql -> SqlConnections.select(sql, query, TermTable::row, term, before));
+    }
+
     /** All rows of some terms. */
     List<TermRow> rows(List<String> terms) throws SQLException {
         List<TermRow> rows = new ArrayList<>();

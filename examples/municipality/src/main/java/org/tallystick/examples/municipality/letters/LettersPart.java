@@ -1,12 +1,50 @@
 package org.tallystick.examples.municipality.letters;
 
 import org.tallystick.application.Application;
+import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.holder.Handsets;
+import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
+import org.tallystick.examples.municipality.letters.LetterOperations.CountDueLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.LettersOf;
+import org.tallystick.examples.municipality.letters.LetterOperations.ListPrintRuns;
+import org.tallystick.examples.municipality.letters.LetterOperations.OpenLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
+import org.tallystick.examples.municipality.letters.LetterOperations.PrepareDueLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
+import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
+import org.tallystick.examples.municipality.letters.PrintRun.LetterUse;
+import org.tallystick.examples.municipality.letters.PrintRun.Printing;
 
-/** What this package adds to the application. */
+/** Letters: what they say, who may print them, and who has. */
 public final class LettersPart {
     private LettersPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    /** Registers the kinds and the list of runs at both nodes, and the officers' operations at the town's. */
+    public static void install(Town town, Application.Definition application) {
+        application.keep(PrintRun.KIND);
+        application.keep(Kind.of(Printing.class).listed());
+        application.keep(Kind.of(LetterUse.class).listed());
+        Printings printings = new Printings(town);
+        Decisions decisions = new Decisions(town);
+        LetterOrders orders = new LetterOrders(town, decisions, printings);
+        orders.kinds().forEach(application::order);
+        application.read(ListPrintRuns.class, Town.STAFF, (list, request) -> printings.page(list.before(), request));
+        if (!town.isOperator()) {
+            return;
+        }
+        application.read(CountDueLetters.class, Town.OFFICERS, (count, request) -> orders.countDue(count.after()));
+        application.write(PrepareDueLetters.class, Town.OFFICERS, orders::prepareDue);
+        application.write(PrepareLetters.class, Town.OFFICERS, orders::prepare);
+        application.write(ReplaceLetter.class, Town.OFFICERS, orders::replace);
+        application.act(
+                BlockLetter.class,
+                Town.OFFICERS,
+                (block, request) ->
+                        new Handsets(town).block(decisions.addressee(block.household(), block.parent()), request));
+        PrintRoom room = new PrintRoom(town, decisions, printings);
+        application.write(OpenLetters.class, Town.OFFICERS, room::openLetters);
+        application.write(OpenNotices.class, Town.OFFICERS, room::openNotices);
+        application.read(LettersOf.class, Town.OFFICERS, (asked, request) -> room.lettersOf(asked.household()));
+    }
 }

@@ -1,12 +1,122 @@
 package org.tallystick.examples.municipality.requests;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Access;
 import org.tallystick.application.Application;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Request;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
+import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.ApproveClaims;
+import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
+import org.tallystick.examples.municipality.requests.RequestOperations.DeclineClaim;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
+import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
+import org.tallystick.examples.municipality.requests.RequestOperations.RequestList;
+import org.tallystick.examples.municipality.requests.RequestOperations.RequestsOf;
+import org.tallystick.examples.municipality.requests.RequestOperations.ShowBill;
+import org.tallystick.examples.municipality.requests.RequestOperations.ShowInbox;
+import org.tallystick.model.Hash;
 
-/** What this package adds to the application. */
+/** School costs, questions and complaints. */
 public final class RequestsPart {
+    private static final int MAX_IN_INBOX = 50;
+    private static final Duration BETWEEN_SWEEPS = Duration.ofMinutes(10);
+
     private RequestsPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    /** Registers the kinds and the list of complaints at both nodes, and all else at the town's. */
+    public static void install(Town town, Application.Definition application) {
+        application.keep(CostClaim.KIND);
+        application.keep(Question.KIND);
+        application.keep(Kind.of(Complaint.class).listed());
+        application.keep(Kind.of(ComplaintFinding.class).listed().guarded());
+        Claims claims = new Claims(town);
+        ClaimOrders orders = new ClaimOrders(town, claims);
+        orders.kinds().forEach(application::order);
+        Complaints complaints = new Complaints(town);
+        ComplaintOrders closing = new ComplaintOrders(town, complaints);
+        application.order(closing.kind());
+        application.read(ListComplaints.class, Town.STAFF, (list, request) -> complaints.page(list.before()));
+        if (!town.isOperator()) {
+            return;
+        }
+        Access parents = town.holders().eachAtMost(HolderPart.WRITES_PER_MINUTE);
+        Access senders = town.shops().or(town.holders());
+        Questions questions = new Questions(town);
+        application.write(ClaimCosts.class, parents, new ClaimIntake(town, claims)::receive);
+        application.write(EnterCosts.class, Town.OFFICERS, orders::enter);
+        application.write(ApproveClaims.class, Town.OFFICERS, orders::approve);
+        application.act(DeclineClaim.class, Town.OFFICERS, orders::decline);
+        application.read(ShowBill.class, Town.OFFICERS, (show, request) -> claims.photo(show.id()));
+        application.act(AskQuestion.class, senders.eachAtMost(HolderPart.WRITES_PER_MINUTE), questions::ask);
+        application.act(AnswerQuestion.class, Town.OFFICERS, questions::answer);
+        application.act(Complain.class, parents, complaints::complain);
+        application.act(EnterComplaint.class, Town.OFFICERS, complaints::enter);
+        application.write(CloseComplaint.class, Town.OFFICERS, closing::close);
+        application.read(
+                ShowInbox.class,
+                Town.OFFICERS,
+                (show, request) -> new RequestList(orders.waiting(MAX_IN_INBOX), questions.waiting(MAX_IN_INBOX)));
+        application.read(
+                RequestsOf.class,
+                Town.OFFICERS,
+                (asked, request) ->
+                        new RequestList(claims.of(asked.id()), questions.of(asked.id(), question -> true, true)));
+        application.read(MyRequests.class, senders, (asked, request) -> own(town, request));
+        application.every(BETWEEN_SWEEPS, orders::closeSettled);
+    }
+
+    private static RequestList own(Town town, Request request) {
+        Questions questions = new Questions(town);
+        if (town.shop(request.caller()).isPresent()) {
+            return new RequestList(List.of(), questions.of(request.caller().hash(), question -> true, false));
+        }
+        Addressee addressee = town.holder(request);
+        Hash household = addressee.household().id();
+        return new RequestList(
+                new Claims(town)
+                        .of(household).stream()
+                                .filter(claim -> addressee.rights().contains(claim.right()))
+                                .toList(),
+                questions.of(
+                        household,
+                        question -> question.parent()
+                                .map(addressee.parent()::equals)
+                                .orElse(false),
+                        false));
+    }
+
+    /** The dossiers that are erased with a household or a shop. */
+    public static List<Hash> ofHousehold(Town town, Hash id) {
+        return Stream.concat(
+                        town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, id).stream()
+                                .map(Version::id),
+                        town.dossiers().lookup(Question.BY_SENDER, id).stream().map(Version::id))
+                .toList();
+    }
+
+    /** Whether a request, question or complaint of a household waits for an officer. */
+    public static boolean hasOpen(Town town, Hash id) {
+        Complaints complaints = new Complaints(town);
+        return new Claims(town)
+                        .of(id).stream().anyMatch(claim -> claim.booking().equals(Optional.of(Booking.CLAIMED)))
+                || town.dossiers().lookup(Question.BY_SENDER, id).stream()
+                        .map(Version::value)
+                        .anyMatch(question ->
+                                question.complaint().map(complaints::isOpen).orElse(question.isOpen()));
+    }
 }

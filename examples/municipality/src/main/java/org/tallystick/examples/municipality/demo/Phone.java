@@ -1,0 +1,180 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.application.Secrets;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
+import org.tallystick.contracts.entitlement.HolderRecords.Claim;
+import org.tallystick.contracts.entitlement.HolderRecords.Deed;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Move;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.LetterKeys;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.holder.HolderOperations;
+import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
+import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
+import org.tallystick.examples.municipality.holder.HolderOperations.MyFamily;
+import org.tallystick.examples.municipality.holder.HolderOperations.OwnFamily;
+import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
+import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
+import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.requests.Complaint.Topic;
+import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
+import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Does over HTTP what a parent's pages do. Safe for use by several threads. */
+public final class Phone {
+    private static final Duration VALIDITY = Duration.ofMinutes(5);
+
+    private final MadeUpTown town;
+    private final PrintedCode recoveryCode;
+    private final ApplicationClient client;
+    private final Map<AccountId, PrivateKey> keys = new ConcurrentHashMap<>();
+
+    /** A phone that has a recovery code, and has asked nothing yet. */
+    public Phone(MadeUpTown town, PrintedCode recoveryCode) {
+        this.town = town;
+        this.recoveryCode = recoveryCode;
+        this.client = town.client(recoveryCode.key(""));
+    }
+
+    /** Uses a letter, and links all its rights. The recovery code follows from the letter, so this can be repeated. */
+    public static Phone activate(MadeUpTown town, PrintedCode letter) {
+        Hash secret =
+                Sha256.hash(town.key("phones").sign(Bytes.utf8(letter.text()).toArray()));
+        return activate(town, letter, PrintedCode.of(HolderOperations.RECOVERY_KIND, secret));
+    }
+
+    /** The same on a phone with a given recovery code. */
+    public static Phone activate(MadeUpTown town, PrintedCode letter, PrintedCode recoveryCode) {
+        Phone phone = new Phone(town, recoveryCode);
+        town.client(LetterKeys.signInKey(letter)).call(new UseLetter(phone.client.account()));
+        phone.link();
+        return phone;
+    }
+
+    /** Signed in as the phone. */
+    public ApplicationClient client() {
+        return client;
+    }
+
+    /** What the page shows at activation. */
+    public PrintedCode recoveryCode() {
+        return recoveryCode;
+    }
+
+    /** What the parent has. */
+    public OwnFamily family() {
+        return client.call(new MyFamily());
+    }
+
+    /** Links the rights that have no key yet, as the page does whenever it is opened. */
+    public void link() {
+        List<Signed<Possession>> possessions = openRights().stream()
+                .filter(right -> right.card().isEmpty() && !right.hasEnded())
+                .map(right -> possession(right.id()))
+                .toList();
+        if (!possessions.isEmpty()) {
+            client.call(new LinkRights(possessions));
+        }
+    }
+
+    private List<OwnRight> openRights() {
+        List<OwnRight> rights = family().rights().stream()
+                .filter(right -> right.keyPurpose().isPresent())
+                .toList();
+        rights.forEach(right ->
+                keys.put(right.id(), recoveryCode.key(right.keyPurpose().orElseThrow())));
+        return rights;
+    }
+
+    /** The key that pays from a right. */
+    public PrivateKey keyOf(AccountId right) {
+        if (!keys.containsKey(right)) {
+            link();
+        }
+        return Objects.requireNonNull(keys.get(right), "the letter of this phone does not open the right");
+    }
+
+    /** Moves all to a new phone. This one stops working. */
+    public Phone moveToNewPhone() {
+        Phone next = new Phone(town, PrintedCode.random(HolderOperations.RECOVERY_KIND));
+        List<OwnRight> linked =
+                openRights().stream().filter(right -> right.card().isPresent()).toList();
+        client.call(new MovePhone(next.client.account()));
+        next.link();
+        next.client.call(new RelayDeeds(linked.stream()
+                .map(right -> instruct(right.id(), new Move(next.possession(right.id()))))
+                .toList()));
+        return next;
+    }
+
+    /** Signs a deed with the key of a right. */
+    public Signed<Instruction> instruct(AccountId right, Deed deed) {
+        return sign(right, new Instruction(deed, Secrets.random().word(0) & Long.MAX_VALUE, end()));
+    }
+
+    /** Asks back costs of today, with a photo of a bill that nobody has sent before. */
+    public ClaimView claim(AccountId right, Expense expense, long cents) {
+        return client.call(
+                claimOf(right, new ClaimTerms(Secrets.random(), expense, town.today(), cents), Caseworker.newPhoto()));
+    }
+
+    /** A signed request, not yet sent. */
+    public ClaimCosts claimOf(AccountId right, ClaimTerms terms, Bytes photo) {
+        Claim claim = new Claim(terms.request(right, photo), Trade.SCHOOL.product(), Quantity.cents(terms.cents()));
+        return new ClaimCosts(terms, Blob.of(photo), instruct(right, claim));
+    }
+
+    /** Asks an officer. */
+    public void ask(String text) {
+        client.call(new AskQuestion(text));
+    }
+
+    /** Says of a payment "this was not me". */
+    public void complain(PaymentId payment, String text) {
+        client.call(new Complain(Topic.PAYMENT, Optional.of(payment.source()), Optional.of(payment.number()), text));
+    }
+
+    private Signed<Possession> possession(AccountId right) {
+        return sign(right, new Possession(right, Medium.PHONE, -1, end()));
+    }
+
+    private <S extends Statement> Signed<S> sign(AccountId right, S statement) {
+        PrivateKey key = keyOf(right);
+        Ledger ledger = town.ledger();
+        return ledger.state()
+                .codec(Relay.class)
+                .sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
+    }
+
+    private Instant end() {
+        return town.now().plus(VALIDITY).truncatedTo(ChronoUnit.MILLIS);
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.examples.municipality.holder;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Activate;
+import org.tallystick.contracts.entitlement.HolderRecords.Claim;
+import org.tallystick.contracts.entitlement.HolderRecords.Deed;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.HolderRecords.ReportLost;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.Handset;
+import org.tallystick.examples.municipality.Handset.Passkey;
+import org.tallystick.examples.municipality.Handset.Tenure;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.holder.HolderOperations.CodeStanding;
+import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
+import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
+import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
+import org.tallystick.examples.municipality.holder.HolderOperations.SetPasskey;
+import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.letters.Printings;
+import org.tallystick.examples.municipality.requests.Complaints;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/** How a letter gets to a phone, and from there to the next. */
+record Activation(Town town, Handsets handsets) {
+    /** After so many a parent needs a new letter. Every one of them can block the letter, so none is ever dropped. */
+    private static final int MAX_PHONES = 50;
+
+    private static final Duration VALIDITY = Duration.ofMinutes(5);
+
+    void useLetter(UseLetter use, WriteRequest request) {
+        Addressee addressee =
+                town.households().byLetter(request.caller()).orElseThrow(() -> Operation.refusal("UnknownCode"));
+        handOver(
+                addressee,
+                use.phone(),
+                request,
+                handset -> Operation.require(handset.phones().isEmpty(), "UsedLetter"));
+        new Printings(town).noteUse(request.caller(), request);
+    }
+
+    void move(MovePhone move, WriteRequest request) {
+        handOver(bearerOf(request.caller()), move.phone(), request, handset -> {
+            Operation.require(handset.isAt(request.caller()), "OldCode");
+            Operation.require(handset.phones().size() < MAX_PHONES, "TooManyPhones");
+        });
+    }
+
+    private void handOver(Addressee addressee, AccountId phone, WriteRequest request, Consumer<Handset> check) {
+        if (handsets.stateOf(addressee).isAt(phone)) {
+            return;
+        }
+        Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
+        request.file(handsets.change(addressee, handset -> {
+            Operation.require(!handset.isBlocked(), "BlockedLetter");
+            check.accept(handset);
+            Operation.require(handsets.byAnyCode(phone).isEmpty(), "PhoneInUse");
+            return handset.on(phone, town.kit().now());
+        }));
+    }
+
+    /** The letter's key for a right signs only here: for the phone that has the letter, while it has it. */
+    void link(LinkRights link, WriteRequest request) {
+        Addressee addressee = town.holder(request);
+        Version<Handset> handset = handsets.of(addressee.guardian().letter())
+                .filter(version -> version.value().isAt(request.caller()))
+                .orElseThrow(() -> Operation.refusal("NotAllowed"));
+        List<Call<?>> calls = new ArrayList<>();
+        for (Signed<Possession> key : link.keys()) {
+            AccountId right = key.statement().right();
+            Operation.require(addressee.rights().contains(right), "NoRight");
+            Letter letter = handsets.letterOf(addressee, right).orElseThrow(() -> Operation.refusal("NoRight"));
+            if (!letter.phone().equals(Optional.of(key.signer()))) {
+                Operation.require(letter.phone().isEmpty(), "UsedLetter");
+                calls.add(activation(addressee, key));
+            }
+        }
+        if (!calls.isEmpty()) {
+            calls.add(town.dossiers().whileCurrent(handset));
+            request.callTogether(calls);
+        }
+    }
+
+    private Relay activation(Addressee addressee, Signed<Possession> phone) {
+        PrivateKey key =
+                town.letters().keyFor(addressee.guardian(), phone.statement().right());
+        long number = Secrets.random().word(0) & Long.MAX_VALUE;
+        Instruction instruction =
+                new Instruction(new Activate(phone), number, town.kit().now().plus(VALIDITY));
+        Ledger ledger = town.kit().ledger();
+        return new Relay(ledger.state()
+                .codec(Relay.class)
+                .sign(ledger.chainId(), instruction, AccountCodec.idOf(key.publicKey()), key));
+    }
+
+    /** A parent cannot end the other parent's phone here. */
+    void relay(RelayDeeds deeds, WriteRequest request) {
+        Addressee addressee = town.holder(request);
+        for (Signed<Instruction> signed : deeds.instructions()) {
+            Optional<AccountId> ownCard = town.households()
+                    .phoneCard(signed.signer())
+                    .map(Card::right)
+                    .filter(addressee.rights()::contains)
+                    .flatMap(right -> handsets.letterOf(addressee, right))
+                    .flatMap(Letter::phone);
+            Operation.require(ownCard.equals(Optional.of(signed.signer())), "NoRight");
+            Deed deed = signed.statement().deed();
+            boolean endsPhone = deed instanceof ReportLost lost
+                    && town.households().phoneCard(lost.card()).isPresent();
+            Operation.require(!endsPhone && !(deed instanceof Claim) && !(deed instanceof Activate), "NotAllowed");
+        }
+        request.callTogether(deeds.instructions().stream().map(Relay::new).toList());
+    }
+
+    void setPasskey(SetPasskey wish, WriteRequest request) {
+        Addressee addressee = town.holder(request);
+        Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
+        request.file(handsets.change(addressee, handset -> {
+            Operation.require(handset.isAt(request.caller()), "NotAllowed");
+            return handset.with(wish.passkey());
+        }));
+    }
+
+    /** A passkey outlives a letter, so the newest counts. */
+    Optional<Bytes> sealedCode(AccountId key) {
+        return town.dossiers().lookup(Handset.BY_PASSKEY, key).stream()
+                .reduce((earlier, later) -> later)
+                .flatMap(handset -> handset.value().passkey())
+                .map(Passkey::sealedCode);
+    }
+
+    CodeStanding standing(AccountId key) {
+        Handset handset = handsets.stateOf(bearerOf(key));
+        Optional<Instant> used = handset.phones().stream().map(Tenure::since).reduce((earlier, later) -> later);
+        return new CodeStanding(used, handset.isAt(key), handset.isBlocked());
+    }
+
+    void reportTakeover(WriteRequest request) {
+        Addressee addressee = bearerOf(request.caller());
+        handsets.block(addressee, request);
+        new Complaints(town).openForLetter(addressee, request);
+    }
+
+    private Addressee bearerOf(AccountId key) {
+        return handsets.byAnyCode(key).orElseThrow(() -> Operation.refusal("UnknownCode"));
+    }
+}

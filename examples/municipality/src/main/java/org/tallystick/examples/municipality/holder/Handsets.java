@@ -1,0 +1,75 @@
+package org.tallystick.examples.municipality.holder;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
+import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
+import org.tallystick.examples.municipality.Handset;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Reads and changes what has become of letters. Safe for use by several threads; methods block. */
+public record Handsets(Town town) {
+    /** The dossier of a letter; empty while that is unused. */
+    public Optional<Version<Handset>> of(AccountId letter) {
+        return town.dossiers().find(idOf(letter), Handset.class);
+    }
+
+    /** The same, or that of an unused letter. */
+    public Handset stateOf(Addressee addressee) {
+        return of(addressee.guardian().letter()).map(Version::value).orElseGet(() -> unused(addressee));
+    }
+
+    /** A change of a letter's dossier, which a change made meanwhile overtakes. */
+    Edit<Handset> change(Addressee addressee, Function<Handset, Handset> change) {
+        AccountId letter = addressee.guardian().letter();
+        return of(letter)
+                .map(version -> version.revise(change.apply(version.value())))
+                .orElseGet(() -> Edit.create(idOf(letter), change.apply(unused(addressee))));
+    }
+
+    /** The parent whose letter has this key, or has ever been on the phone with this key. */
+    public Optional<Addressee> byAnyCode(AccountId key) {
+        return town.households()
+                .byLetter(key)
+                .or(() -> town.dossiers().lookup(Handset.BY_PHONE, key).stream()
+                        .flatMap(handset ->
+                                town.households().byLetter(handset.value().letter()).stream())
+                        .findFirst());
+    }
+
+    /** Ends a parent's letter and phone at once, also for rights that are granted later. Harmless to repeat. */
+    public void block(Addressee addressee, Clerk clerk) {
+        revoke(addressee, clerk);
+        if (!stateOf(addressee).isBlocked() && !town.households().isBeingErased(addressee.household())) {
+            clerk.file(change(addressee, Handset::blocked));
+            revoke(addressee, clerk); // a right may have been granted and opened meanwhile
+        }
+    }
+
+    private void revoke(Addressee addressee, Clerk clerk) {
+        clerk.callEach(addressee.rights().stream()
+                .filter(right -> letterOf(addressee, right).isPresent())
+                .map(right -> new RevokeLetter(right, addressee.parent()))
+                .toList());
+    }
+
+    /** The parent's letter for a right, as the ledger has it. */
+    public Optional<Letter> letterOf(Addressee addressee, AccountId right) {
+        return town.kit().query(new LetterOf(right, addressee.parent()));
+    }
+
+    private Hash idOf(AccountId letter) {
+        return town.kit().secret("handset " + letter.hash().toHex());
+    }
+
+    private static Handset unused(Addressee addressee) {
+        return Handset.unused(addressee.household().id(), addressee.guardian().letter());
+    }
+}

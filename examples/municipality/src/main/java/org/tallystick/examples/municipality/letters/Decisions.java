@@ -1,0 +1,109 @@
+package org.tallystick.examples.municipality.letters;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.Handset;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.holder.Handsets;
+import org.tallystick.examples.municipality.letters.LetterOperations.AnnouncedRight;
+import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
+import org.tallystick.examples.municipality.letters.PrintRun.Envelope;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** What the letter to a parent says. */
+record Decisions(Town town) {
+    private static final int WEEKS_TO_OBJECT = 6;
+
+    Addressee addressee(Hash household, Parent parent) {
+        Version<Household> version = town.dossiers().get(household, Household.class);
+        Operation.require(version.value().guardian(parent).isPresent(), "NotFound");
+        return new Addressee(version, parent);
+    }
+
+    static Stream<Addressee> addressees(Version<Household> household) {
+        return Stream.of(Parent.values())
+                .limit(household.value().parents().size())
+                .map(parent -> new Addressee(household, parent));
+    }
+
+    /** The parent's rights in schemes that have not ended. */
+    List<AnnouncedRight> rightsOf(Addressee addressee) {
+        List<AnnouncedRight> rights = new ArrayList<>();
+        for (Member member : addressee.members()) {
+            for (AccountId id : member.rights()) {
+                town.kit()
+                        .query(new RightOf(id))
+                        .filter(right -> !right.blocked())
+                        .ifPresent(right -> {
+                            SchemeView view = town.schemes().get(right.scheme());
+                            Quantity granted = view.plan()
+                                    .terms()
+                                    .rules()
+                                    .quantity(right.budget().granted());
+                            if (!view.hasEnded()) {
+                                rights.add(new AnnouncedRight(
+                                        member.name(), view.offer(), granted, view.first(), view.last()));
+                            }
+                        });
+            }
+        }
+        return rights;
+    }
+
+    /** Empty if there is nothing to announce, or the letter is blocked. */
+    Optional<Envelope> envelopeFor(Addressee addressee) {
+        Handset handset = new Handsets(town).stateOf(addressee);
+        if (handset.isBlocked()
+                || town.households().isBeingErased(addressee.household())
+                || rightsOf(addressee).isEmpty()) {
+            return Optional.empty();
+        }
+        // Ended rights count too, so that the end of a scheme makes no letter due.
+        String grants = addressee.rights().stream()
+                .flatMap(id -> town
+                        .kit()
+                        .query(new RightOf(id))
+                        .map(right -> id.hash().toHex() + " "
+                                + right.budget().granted().units())
+                        .stream())
+                .sorted()
+                .collect(Collectors.joining(" "));
+        Hash decision = town.kit().secret("decision " + handset.letter().hash().toHex() + " " + grants);
+        return Optional.of(new Envelope(
+                addressee.household().id(),
+                handset.letter(),
+                decision,
+                handset.phones().isEmpty()));
+    }
+
+    DecisionLetter letterTo(Addressee addressee, LocalDate date, boolean withCode) {
+        Household household = addressee.household().value();
+        Guardian guardian = addressee.guardian();
+        return new DecisionLetter(
+                addressee.household().id(),
+                addressee.parent(),
+                household.clientNumber(),
+                guardian.name(),
+                guardian.address().orElse(household.address()),
+                date,
+                date.plusWeeks(WEEKS_TO_OBJECT),
+                household.income(),
+                rightsOf(addressee),
+                withCode ? Optional.of(town.letters().code(guardian).text()) : Optional.empty());
+    }
+}

@@ -1,0 +1,69 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageReadParam;
+import javax.imageio.ImageReader;
+import javax.imageio.stream.ImageInputStream;
+import javax.imageio.stream.MemoryCacheImageInputStream;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Blob;
+import org.tallystick.model.Bytes;
+
+/** Checks that the photo of a bill is an image, by decoding it. */
+final class BillPhotos {
+    static final int MAX_BYTES = 2 << 20;
+
+    private static final int MIN_SIDE = 64;
+    private static final int MAX_SIDE = 4_096;
+    private static final int MAX_SCANS = 32;
+    private static final int SUBSAMPLING = 8;
+    private static final byte MARKER = (byte) 0xff;
+    private static final byte START_OF_SCAN = (byte) 0xda;
+
+    private BillPhotos() {}
+
+    /** The bytes of a photo; refuses the operation with {@code BadPhoto} unless they are an image, or none where that may be. */
+    static Bytes read(Blob photo, boolean isRequired) throws IOException {
+        try (InputStream in = photo.open()) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            Operation.require(bytes.length == 0 ? !isRequired : isJpeg(bytes), "BadPhoto");
+            return Bytes.wrap(bytes);
+        }
+    }
+
+    /** Whether the bytes are a whole JPEG within the bounds. Sizes and scans are bounded first, since they set the work. */
+    static boolean isJpeg(byte[] bytes) {
+        if (bytes.length > MAX_BYTES || scansIn(bytes) > MAX_SCANS) {
+            return false;
+        }
+        ImageReader reader = ImageIO.getImageReadersByFormatName("jpeg").next();
+        AtomicBoolean isDamaged = new AtomicBoolean();
+        reader.addIIOReadWarningListener((source, warning) -> isDamaged.set(true));
+        try (ImageInputStream in = new MemoryCacheImageInputStream(new ByteArrayInputStream(bytes))) {
+            reader.setInput(in, true, true);
+            if (Math.min(reader.getWidth(0), reader.getHeight(0)) < MIN_SIDE
+                    || Math.max(reader.getWidth(0), reader.getHeight(0)) > MAX_SIDE) {
+                return false;
+            }
+            ImageReadParam small = reader.getDefaultReadParam();
+            small.setSourceSubsampling(SUBSAMPLING, SUBSAMPLING, 0, 0);
+            reader.readRaster(0, small);
+            return !isDamaged.get();
+        } catch (IOException | RuntimeException e) { // the decoder throws many kinds at malformed input
+            return false;
+        } finally {
+            reader.dispose();
+        }
+    }
+
+    private static long scansIn(byte[] bytes) {
+        return IntStream.range(1, bytes.length)
+                .filter(index -> bytes[index - 1] == MARKER && bytes[index] == START_OF_SCAN)
+                .count();
+    }
+}

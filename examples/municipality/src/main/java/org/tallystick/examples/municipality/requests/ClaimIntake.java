@@ -1,0 +1,61 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Claim;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.requests.CostClaim.Advice;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+
+/** Takes a request from a phone. All is checked before a byte is stored, and dossier and booking are one transaction. */
+record ClaimIntake(Town town, Claims claims) {
+    ClaimView receive(ClaimCosts asked, WriteRequest request) throws IOException {
+        Addressee addressee = town.holder(request);
+        Signed<Instruction> signed = asked.claim();
+        Operation.require(town.kit().isSigned(signed, Relay.class), "WrongSignature");
+        AccountId right = town.households()
+                .phoneCard(signed.signer())
+                .map(Card::right)
+                .filter(addressee.rights()::contains)
+                .orElseThrow(() -> Operation.refusal("NoRight"));
+        Bytes photo =
+                BillPhotos.read(asked.photo(), claims.schemeOf(right).offer().form() == Form.BILLS);
+        Operation.require(asked.terms().cents() > 0, "BadAmount");
+        Bill bill = new Bill(right, asked.terms().request(right, photo));
+        Quantity amount = Quantity.cents(asked.terms().cents());
+        Operation.require(
+                signed.statement().deed().equals(new Claim(bill.request(), Trade.SCHOOL.product(), amount)),
+                "OtherRequest");
+
+        Optional<Version<CostClaim>> earlier = claims.find(bill);
+        if (earlier.isPresent()) {
+            return claims.view(earlier.get(), Optional.empty());
+        }
+        Operation.require(town.kit().now().isBefore(signed.statement().validUntil()), "RequestExpired");
+        CostClaim claim = claims.checked(addressee.household(), bill, asked.terms(), photo);
+        boolean paysAtOnce = claim.advice() == Advice.PAID_AUTOMATICALLY;
+        Edit<CostClaim> edit = Edit.create(claims.idOf(bill), claim.with(Optional.empty(), !paysAtOnce))
+                .withFile(photo);
+        Version<CostClaim> filed = paysAtOnce
+                ? request.file(edit, new Relay(signed), new ApproveClaim(bill, amount))
+                : request.file(edit, new Relay(signed));
+        return claims.view(filed, Optional.empty());
+    }
+}

@@ -1,0 +1,204 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
+import org.tallystick.contracts.entitlement.PaymentRecords.ClaimOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.EnterBill;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households.Beneficiary;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.requests.CostClaim.Ruling;
+import org.tallystick.examples.municipality.requests.RequestOperations.ApproveClaims;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
+import org.tallystick.examples.municipality.requests.RequestOperations.DeclineClaim;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.ReasonedClaim;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Officers' decisions on school costs. An officer may be a parent too, so no request is paid on one officer's word. */
+final class ClaimOrders {
+    private static final int MAX_REASON_LENGTH = 500;
+
+    private final Town town;
+    private final Claims claims;
+    private final OrderKind approving =
+            Town.orderKind("approve-claims").notes(this::notes).onEnded(this::closeOf);
+    private final OrderKind entering =
+            Town.orderKind("enter-bill").notes(this::notes).onEnded(this::closeOf);
+
+    ClaimOrders(Town town, Claims claims) {
+        this.town = town;
+        this.claims = claims;
+    }
+
+    List<OrderKind> kinds() {
+        return List.of(approving, entering);
+    }
+
+    /** Each step names the version with the reason, so words and money cannot disagree. */
+    Draft approve(ApproveClaims wish, WriteRequest request) {
+        Operation.require(
+                wish.claims().stream().map(ReasonedClaim::id).distinct().count()
+                        == wish.claims().size(),
+                "OutOfRange");
+        List<Edit<CostClaim>> edits = wish.claims().stream()
+                .map(one -> ruled(one.id(), true, one.reason(), request))
+                .toList();
+        List<Step> steps = new ArrayList<>();
+        for (Edit<CostClaim> edit : edits) {
+            CostClaim claim = edit.value();
+            ApproveClaim approval =
+                    new ApproveClaim(claim.bill(), Quantity.cents(claim.terms().cents()));
+            steps.add(Step.of(town.dossiers().whileCurrent(request.file(edit)), approval));
+        }
+        return request.prepare(approving, steps);
+    }
+
+    void decline(DeclineClaim wish, WriteRequest request) {
+        Edit<CostClaim> edit = ruled(wish.id(), false, wish.reason(), request);
+        request.file(
+                edit,
+                new Cancel(town.kit().query(new ClaimOf(edit.value().bill())).orElseThrow()));
+    }
+
+    private Edit<CostClaim> ruled(Hash id, boolean approved, String reason, WriteRequest request) {
+        Version<CostClaim> version = town.dossiers().get(id, CostClaim.class);
+        Operation.require(claims.bookingOf(version.value().bill()).equals(Optional.of(Booking.CLAIMED)), "Overtaken");
+        return version.revise(version.value().with(Optional.of(ruling(approved, reason, request)), approved));
+    }
+
+    private static Ruling ruling(boolean approved, String reason, WriteRequest request) {
+        return new Ruling(
+                request.staff().orElseThrow().person(), approved, TypedText.required(reason, MAX_REASON_LENGTH));
+    }
+
+    Draft enter(EnterCosts wish, WriteRequest request) throws IOException {
+        Beneficiary beneficiary =
+                town.households().byRight(wish.right()).orElseThrow(() -> Operation.refusal("NoRight"));
+        Bytes photo = BillPhotos.read(
+                wish.photo(), claims.schemeOf(wish.right()).offer().form() == Form.BILLS);
+        Bill bill = new Bill(wish.right(), wish.terms().request(wish.right(), photo));
+        Operation.require(claims.find(bill).isEmpty(), "AlreadyEntered");
+        CostClaim claim = claims.checked(beneficiary.household(), bill, wish.terms(), photo)
+                .entered();
+        Version<CostClaim> filed =
+                request.file(Edit.create(claims.idOf(bill), claim).withFile(photo));
+        EnterBill entry = new EnterBill(
+                bill, Trade.SCHOOL.product(), Quantity.cents(wish.terms().cents()));
+        return request.prepare(entering, Step.of(town.dossiers().whileCurrent(filed), entry));
+    }
+
+    /** The oldest requests that wait, for an officer or for the colleague. */
+    List<ClaimView> waiting(int max) {
+        Map<Bill, Hash> orders = openOrders();
+        return open().filter(claim -> isWaiting(claim.value().bill(), orders))
+                .limit(max)
+                .map(claim -> claims.view(
+                        claim, Optional.ofNullable(orders.get(claim.value().bill()))))
+                .toList();
+    }
+
+    /** Takes out of the inbox's index what was withdrawn, or entered and never signed. */
+    void closeSettled(Clerk clerk) {
+        Map<Bill, Hash> orders = openOrders();
+        Instant old = town.kit().now().minus(entering.openFor());
+        open().filter(claim ->
+                        claim.at().isBefore(old) && !isWaiting(claim.value().bill(), orders))
+                .forEach(claim -> close(claim, clerk));
+    }
+
+    private void closeOf(Content order, Clerk clerk) {
+        billsOf(order)
+                .filter(bill -> !isWaiting(bill, Map.of()))
+                .flatMap(bill -> claims.find(bill).stream())
+                .filter(claim -> claim.value().isOpen())
+                .forEach(claim -> close(claim, clerk));
+    }
+
+    private void close(Version<CostClaim> claim, Clerk clerk) {
+        boolean isKept = town.dossiers()
+                .find(claim.value().household(), Household.class)
+                .filter(household -> !town.households().isBeingErased(household))
+                .isPresent();
+        if (isKept) {
+            clerk.file(claim.revise(claim.value().with(claim.value().ruling(), false)));
+        }
+    }
+
+    private Stream<Version<CostClaim>> open() {
+        return town.dossiers().lookup(CostClaim.BY_OPEN, true, 0, Dossiers.MAX_PAGE).versions().stream();
+    }
+
+    private boolean isWaiting(Bill bill, Map<Bill, Hash> orders) {
+        return claims.bookingOf(bill).map(Booking.CLAIMED::equals).orElse(orders.containsKey(bill));
+    }
+
+    private Map<Bill, Hash> openOrders() {
+        Map<Bill, Hash> orders = new HashMap<>();
+        kinds().stream()
+                .flatMap(kind -> town.kit().orders().open(kind).stream())
+                .forEach(order -> billsOf(order)
+                        .forEach(bill -> orders.put(bill, order.summary().order())));
+        return orders;
+    }
+
+    private static Stream<Bill> billsOf(Content order) {
+        return Stream.concat(
+                order.calls(ApproveClaim.class).stream().map(ApproveClaim::bill),
+                order.calls(EnterBill.class).stream().map(EnterBill::bill));
+    }
+
+    private List<Note> notes(Content order) {
+        List<Note> notes = new ArrayList<>();
+        order.calls(EnterBill.class)
+                .forEach(call -> notes.add(
+                        Note.warning("EnteredBill", "cents", call.amount().units())));
+        order.calls(ApproveClaim.class)
+                .forEach(call -> notes.add(
+                        Note.of("ApprovedClaim", "cents", call.amount().units())));
+        billsOf(order)
+                .flatMap(bill -> claims.find(bill).stream())
+                .map(Version::value)
+                .forEach(claim -> {
+                    String name = claims.nameOf(claim.bill().right());
+                    notes.add(Note.of(
+                            "ClaimFor",
+                            "name",
+                            name,
+                            "date",
+                            claim.terms().date(),
+                            "cents",
+                            claim.terms().cents()));
+                    if (!claim.advice().isInFavour()) {
+                        notes.add(Note.warning("AgainstAdvice", "name", name));
+                    }
+                });
+        return notes;
+    }
+}

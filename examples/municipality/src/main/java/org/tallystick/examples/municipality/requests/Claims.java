@@ -1,0 +1,158 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.ClaimOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.requests.CostClaim.Advice;
+import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.CostClaim.Ruling;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Finds requests for school costs, and advises on new ones. */
+record Claims(Town town) {
+    private static final int RIGHTS_PER_SPOT_CHECK = 10;
+    private static final int MAX_OF_A_RIGHT = 40;
+    private static final int MAX_OF_A_HOUSEHOLD = 900;
+
+    Hash idOf(Bill bill) {
+        return town.kit()
+                .secret("claim " + bill.right().hash().toHex() + " "
+                        + bill.request().toHex());
+    }
+
+    Optional<Version<CostClaim>> find(Bill bill) {
+        return town.isOperator() ? town.dossiers().find(idOf(bill), CostClaim.class) : Optional.empty();
+    }
+
+    /** The scheme of a right that pays bills back. */
+    SchemeView schemeOf(AccountId right) {
+        SchemeView scheme = town.schemes().get(town.right(right).scheme());
+        Operation.require(!scheme.offer().form().atTill(), "NoClaims");
+        return scheme;
+    }
+
+    /** Checks all that the town's rules say of a new request, and advises on it. Stores nothing. */
+    CostClaim checked(Version<Household> household, Bill bill, ClaimTerms terms, Bytes photo) {
+        Right right = town.right(bill.right());
+        SchemeView scheme = schemeOf(bill.right());
+        Operation.require(!town.households().isBeingErased(household), "BeingErased");
+        Operation.require(household.value().account().isPresent(), "NoIban");
+        Operation.require(!right.blocked(), "Blocked");
+        Operation.require(!scheme.hasEnded() && scheme.plan().state() == State.ACTIVE, "NoClaimsNow");
+        Operation.require(
+                terms.cents() >= scheme.plan().terms().rules().smallest().units(), "BadAmount");
+        Operation.require(terms.cents() <= right.free().units(), "NotEnoughLeft");
+        Operation.require(right.claims() < MAX_OF_A_RIGHT, "TooManyRequests");
+        Operation.require(
+                town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household.id()).size() < MAX_OF_A_HOUSEHOLD,
+                "TooManyRequests");
+        Optional<Hash> photoHash = photo.size() == 0 ? Optional.empty() : Optional.of(Sha256.hash(photo));
+        Advice advice = advise(bill.right(), scheme, terms, photoHash);
+        return new CostClaim(household.id(), bill, terms, photoHash, advice, Optional.empty(), true);
+    }
+
+    private Advice advise(AccountId right, SchemeView scheme, ClaimTerms terms, Optional<Hash> photo) {
+        if (terms.expense() == Expense.OTHER) {
+            return Advice.NOT_COVERED;
+        }
+        if (terms.date().isBefore(scheme.first()) || terms.date().isAfter(town.today())) {
+            return Advice.OUTSIDE_YEAR;
+        }
+        if (photo.filter(this::isInUse).isPresent()) {
+            return Advice.SAME_PHOTO;
+        }
+        if (scheme.offer().form() == Form.BILLS) {
+            return Advice.MEETS_RULES;
+        }
+        // Rights are drawn instead of requests, so asking again does not escape a check.
+        boolean isDrawn =
+                town.kit().secret("spot check " + right.hash().toHex()).word(0) % RIGHTS_PER_SPOT_CHECK == 0;
+        return isDrawn ? Advice.SPOT_CHECK : Advice.PAID_AUTOMATICALLY;
+    }
+
+    /** The photo of a declined request may be sent again. */
+    private boolean isInUse(Hash photo) {
+        return town.dossiers().lookup(CostClaim.BY_PHOTO, photo, 0, Dossiers.MAX_PAGE).versions().stream()
+                .map(Version::value)
+                .anyMatch(claim -> bookingOf(claim.bill())
+                        .map(booking -> booking != Booking.CANCELLED)
+                        .orElse(claim.isOpen()));
+    }
+
+    Optional<Booking> bookingOf(Bill bill) {
+        return town.kit()
+                .query(new ClaimOf(bill))
+                .flatMap(id -> town.kit().query(new PaymentOf(id)))
+                .map(Payment::booking);
+    }
+
+    /** Leaves out what the ledger has not booked. */
+    List<ClaimView> of(Hash household) {
+        return town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household).stream()
+                .map(claim -> view(claim, Optional.empty()))
+                .filter(view -> view.payment().isPresent())
+                .sorted(Comparator.comparing(view -> town.kit()
+                        .query(new PaymentOf(view.payment().orElseThrow()))
+                        .orElseThrow()
+                        .sale()
+                        .at()))
+                .toList();
+    }
+
+    ClaimView view(Version<CostClaim> version, Optional<Hash> order) {
+        CostClaim claim = version.value();
+        Optional<Booking> booking = bookingOf(claim.bill());
+        Optional<Ruling> standing = claim.ruling()
+                .filter(ruling -> order.isPresent()
+                        || booking.equals(Optional.of(ruling.approved() ? Booking.PAID : Booking.CANCELLED)));
+        return new ClaimView(
+                version.id(),
+                claim.household(),
+                claim.bill().right(),
+                nameOf(claim.bill().right()),
+                claim.terms().expense(),
+                claim.terms().date(),
+                claim.terms().cents(),
+                claim.photo().isPresent(),
+                claim.advice(),
+                town.kit().query(new ClaimOf(claim.bill())),
+                booking,
+                standing.map(Ruling::reason),
+                order);
+    }
+
+    String nameOf(AccountId right) {
+        return town.households()
+                .byRight(right)
+                .map(found -> found.member().name())
+                .orElse("");
+    }
+
+    Blob photo(Hash id) {
+        Version<CostClaim> first = town.dossiers().history(id, CostClaim.class).stream()
+                .filter(Version::hasFile)
+                .findFirst()
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+        return Blob.of(town.dossiers().file(first));
+    }
+}

@@ -1,0 +1,34 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * A family's word that something was done without it. The auditor reads it, it never changes, and it is not erased with the family.
+ * It holds no words and no names; those are in a {@link Question}.
+ *
+ * @param card the card or coupon that is meant, or that has paid
+ * @param payment the number of that card's payment
+ * @param involved the officers who made the paper or the change, or saw the code
+ */
+public record Complaint(
+        Topic topic, Hash household, Optional<AccountId> card, Optional<Long> payment, List<Hash> involved) {
+    /** What a complaint is about. */
+    public enum Topic {
+        /** A payment in a shop. */
+        PAYMENT,
+        /** A card or coupon that the family has not asked for. */
+        PAPER,
+        /** A change of the bank account. */
+        BANK_ACCOUNT,
+        /** A letter or a phone in other hands. */
+        LETTER,
+        /** Told to an officer. */
+        AT_DESK
+    }
+
+    /** How two officers have closed a complaint. The auditor reads it. */
+    public record ComplaintFinding(Hash complaint, boolean isUpheld) {}
+}

@@ -1,0 +1,84 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
+import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
+import org.tallystick.model.Hash;
+
+/** Closing a complaint is an order, so that it has two names for the auditor. */
+final class ComplaintOrders {
+    private final Town town;
+    private final Complaints complaints;
+    private final OrderKind closing =
+            Town.orderKind("close-complaint").notes(this::notes).onEnded(this::leaveInbox);
+
+    ComplaintOrders(Town town, Complaints complaints) {
+        this.town = town;
+        this.complaints = complaints;
+    }
+
+    OrderKind kind() {
+        return closing;
+    }
+
+    Draft close(CloseComplaint wish, WriteRequest request) {
+        Hash id = town.dossiers().get(wish.id(), Complaint.class).id();
+        Operation.require(complaints.isOpen(id), "Overtaken");
+        Optional<String> text = Optional.of(TypedText.required(wish.text(), Questions.MAX_LENGTH));
+        wordsOf(id).ifPresent(words -> request.file(words.revise(words.value().with(text, true))));
+        Edit<ComplaintFinding> finding =
+                Edit.create(Complaints.findingOf(id), new ComplaintFinding(id, wish.isUpheld()));
+        return request.prepare(closing, town.dossiers().adoption(request.draft(finding)));
+    }
+
+    private void leaveInbox(Content order, Clerk clerk) {
+        findingsOf(order)
+                .filter(finding -> !complaints.isOpen(finding.complaint()))
+                .flatMap(finding -> wordsOf(finding.complaint()).stream())
+                .filter(words -> words.value().isOpen())
+                .forEach(words ->
+                        clerk.file(words.revise(words.value().with(words.value().answer(), false))));
+    }
+
+    private Optional<Version<Question>> wordsOf(Hash complaint) {
+        return town.dossiers().find(Complaints.questionOf(complaint), Question.class);
+    }
+
+    private static Stream<ComplaintFinding> findingsOf(Content order) {
+        return order.adoptions(ComplaintFinding.class).stream()
+                .map(adoption -> adoption.after().value());
+    }
+
+    private List<Note> notes(Content order) {
+        List<Note> notes = new ArrayList<>();
+        findingsOf(order).forEach(finding -> {
+            notes.add(finding.isUpheld() ? Note.of("ComplaintUpheld") : Note.warning("ComplaintDismissed"));
+            wordsOf(finding.complaint())
+                    .map(Version::value)
+                    .ifPresent(words -> notes.add(Note.of(
+                            "ComplaintWords",
+                            "text",
+                            words.text(),
+                            "answer",
+                            words.answer().orElse(""))));
+            town.dossiers().find(finding.complaint(), Complaint.class).stream()
+                    .flatMap(complaint -> complaints.view(complaint, true).involved().stream())
+                    .forEach(officer -> notes.add(Note.warning("ComplaintInvolves", "name", officer.name())));
+        });
+        return notes;
+    }
+}

@@ -1,0 +1,198 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Page;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.Staff;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.letters.Printings;
+import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
+import org.tallystick.examples.municipality.requests.Complaint.Topic;
+import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
+import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintPage;
+import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
+import org.tallystick.examples.municipality.requests.RequestOperations.DisputedSale;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Opens and lists complaints. Safe for use by several threads; methods block. */
+public record Complaints(Town town) {
+    private static final int PAGE = 50;
+    private static final int MAX_OF_A_HOUSEHOLD = 900;
+
+    /** Whether a family has complained of a card, or of one of its payments. */
+    public boolean isDisputed(AccountId card, Optional<Long> payment) {
+        return town.dossiers().find(idOf(card, payment), Complaint.class).isPresent();
+    }
+
+    /** Opens the one complaint that a parent's letter can have. */
+    public void openForLetter(Addressee addressee, Clerk clerk) {
+        AccountId letter = addressee.guardian().letter();
+        Complaint complaint = new Complaint(
+                Topic.LETTER, addressee.household().id(), Optional.empty(), Optional.empty(), printersOf(addressee));
+        open(idOf(letter, Optional.empty()), complaint, Optional.of(addressee.parent()), "", clerk);
+    }
+
+    void complain(Complain wish, WriteRequest request) {
+        Addressee addressee = town.holder(request);
+        Hash household = addressee.household().id();
+        String text =
+                TypedText.clean(wish.text()).isEmpty() ? "" : TypedText.required(wish.text(), Questions.MAX_LENGTH);
+        Optional<Parent> parent = Optional.of(addressee.parent());
+        if (wish.topic() == Topic.BANK_ACCOUNT) {
+            Hash id = town.kit()
+                    .secret("complaint " + household.toHex() + " "
+                            + addressee.household().number());
+            open(
+                    id,
+                    new Complaint(wish.topic(), household, Optional.empty(), Optional.empty(), List.of()),
+                    parent,
+                    text,
+                    request);
+            return;
+        }
+        Operation.require(wish.topic() == (wish.payment().isPresent() ? Topic.PAYMENT : Topic.PAPER), "NotFound");
+        AccountId account = wish.card().orElseThrow(() -> Operation.refusal("NotFound"));
+        Card card = town.kit()
+                .query(new CardOf(account))
+                .filter(found -> addressee.rights().contains(found.right()))
+                .filter(found -> wish.payment()
+                        .map(number -> town.kit()
+                                .query(new PaymentOf(new PaymentId(account, number)))
+                                .isPresent())
+                        .orElse(found.medium() != Medium.PHONE))
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+        boolean isPaper = card.medium() != Medium.PHONE;
+        if (isPaper && card.isActive()) {
+            request.call(new BlockCard(account));
+        }
+        List<Hash> involved = isPaper ? signersOf(card.order()) : printersOf(addressee);
+        open(
+                idOf(account, wish.payment()),
+                new Complaint(wish.topic(), household, wish.card(), wish.payment(), involved),
+                parent,
+                text,
+                request);
+    }
+
+    void enter(EnterComplaint wish, WriteRequest request) {
+        Hash household = town.dossiers().get(wish.household(), Household.class).id();
+        String text = TypedText.required(wish.text(), Questions.MAX_LENGTH);
+        Complaint complaint = new Complaint(Topic.AT_DESK, household, Optional.empty(), Optional.empty(), List.of());
+        open(Secrets.random(), complaint, Optional.empty(), text, request);
+    }
+
+    /** The auditor's part is filed first. A repetition files what is missing. */
+    private void open(Hash id, Complaint complaint, Optional<Parent> parent, String text, Clerk clerk) {
+        if (town.dossiers().find(id, Complaint.class).isEmpty()) {
+            int earlier = town.dossiers()
+                    .lookup(Question.BY_SENDER, complaint.household())
+                    .size();
+            Operation.require(earlier < MAX_OF_A_HOUSEHOLD, "TooManyRequests");
+            clerk.file(Edit.create(id, complaint));
+        }
+        boolean isKept = !town.households().isBeingErased(town.dossiers().get(complaint.household(), Household.class));
+        if (isKept && town.dossiers().find(questionOf(id), Question.class).isEmpty()) {
+            Question words = new Question(
+                    complaint.household(), parent, town.kit().now(), text, Optional.empty(), Optional.of(id), true);
+            clerk.file(Edit.create(questionOf(id), words));
+        }
+    }
+
+    private List<Hash> printersOf(Addressee addressee) {
+        return new Printings(town)
+                .seenBy(addressee.guardian().letter()).stream()
+                        .map(Staff::person)
+                        .toList();
+    }
+
+    private List<Hash> signersOf(Hash order) {
+        return town.kit().orders().find(order).stream()
+                .map(Content::summary)
+                .flatMap(summary -> Stream.concat(summary.preparer().stream(), summary.approver().stream()))
+                .map(signed -> signed.staff().person())
+                .toList();
+    }
+
+    ComplaintPage page(long before) {
+        Page<Complaint> page = town.dossiers().newest(Complaint.class, before, PAGE);
+        return new ComplaintPage(
+                page.versions().stream().map(complaint -> view(complaint, true)).toList(), page.next());
+    }
+
+    ComplaintView view(Version<Complaint> version, boolean forStaff) {
+        Complaint complaint = version.value();
+        Optional<DisputedSale> sale = complaint
+                .card()
+                .flatMap(card -> complaint.payment().flatMap(number -> sale(new PaymentId(card, number))));
+        List<Staff> involved = forStaff
+                ? complaint.involved().stream().map(new Printings(town)::staff).toList()
+                : List.of();
+        return new ComplaintView(
+                version.id(),
+                version.at(),
+                complaint.topic(),
+                complaint.household(),
+                sale,
+                involved,
+                isUpheld(version.id()));
+    }
+
+    private Optional<DisputedSale> sale(PaymentId id) {
+        return town.kit()
+                .query(new PaymentOf(id))
+                .map(Payment::sale)
+                .map(sale -> new DisputedSale(
+                        id,
+                        town.shop(sale.payee()).map(shop -> shop.value().name()).orElse(""),
+                        sale.amount(),
+                        sale.basis(),
+                        sale.at()));
+    }
+
+    boolean isOpen(Hash complaint) {
+        return isUpheld(complaint).isEmpty();
+    }
+
+    private Optional<Boolean> isUpheld(Hash complaint) {
+        return town.dossiers()
+                .find(findingOf(complaint), ComplaintFinding.class)
+                .map(finding -> finding.value().isUpheld());
+    }
+
+    private Hash idOf(AccountId card, Optional<Long> payment) {
+        return town.kit()
+                .secret("complaint " + card.hash().toHex()
+                        + payment.map(number -> " payment " + number).orElse(""));
+    }
+
+    static Hash questionOf(Hash complaint) {
+        return Sha256.hash(Bytes.utf8("words of " + complaint.toHex()));
+    }
+
+    static Hash findingOf(Hash complaint) {
+        return Sha256.hash(Bytes.utf8("finding on " + complaint.toHex()));
+    }
+}

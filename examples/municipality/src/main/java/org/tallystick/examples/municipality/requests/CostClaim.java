@@ -1,0 +1,94 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/**
+ * The dossier of a request for school costs. Its first version has the photo. The ledger says what has become of the money.
+ *
+ * @param bill the right, and the {@linkplain ClaimTerms#request hash of the whole request}
+ * @param ruling an officer's words; an approval counts only once the ledger has paid
+ * @param isOpen whether it may still wait for an officer
+ */
+public record CostClaim(
+        Hash household,
+        Bill bill,
+        ClaimTerms terms,
+        Optional<Hash> photo,
+        Advice advice,
+        Optional<Ruling> ruling,
+        boolean isOpen) {
+    static final Index<CostClaim> BY_HOUSEHOLD =
+            Index.of(CostClaim.class, "household", claim -> List.of(claim.household()));
+    static final Index<CostClaim> BY_PHOTO =
+            Index.of(CostClaim.class, "photo", claim -> claim.photo().stream().toList());
+    static final Index<CostClaim> BY_OPEN =
+            Index.of(CostClaim.class, "open", claim -> claim.isOpen() ? List.of(true) : List.of());
+    static final Kind<CostClaim> KIND =
+            Kind.of(CostClaim.class).with(BY_HOUSEHOLD).with(BY_PHOTO).with(BY_OPEN);
+
+    /** What was paid for. */
+    public enum Expense {
+        SCHOOL_FUND,
+        TRIP,
+        PRESCRIBED_CLOTHES,
+        OTHER
+    }
+
+    /** What the program makes of a request. It may pay by itself, but only an officer declines. */
+    public enum Advice {
+        MEETS_RULES,
+        PAID_AUTOMATICALLY,
+        SPOT_CHECK,
+        NOT_COVERED,
+        OUTSIDE_YEAR,
+        SAME_PHOTO;
+
+        /** Whether it advises to pay. */
+        public boolean isInFavour() {
+            return this == MEETS_RULES || this == PAID_AUTOMATICALLY || this == SPOT_CHECK;
+        }
+    }
+
+    /**
+     * What is asked.
+     *
+     * @param salt random, so that the ledger's readers cannot guess the rest
+     * @param date on the bill
+     */
+    public record ClaimTerms(Hash salt, Expense expense, LocalDate date, long cents) {
+        /** The hash that the phone signs. It covers all of the request; {@code holder/claims.js} computes the same. */
+        public Hash request(AccountId right, Bytes photo) {
+            return Sha256.hash(Bytes.utf8(String.join(
+                    " ",
+                    "claim",
+                    salt.toHex(),
+                    right.hash().toHex(),
+                    expense.name(),
+                    date.toString(),
+                    Long.toString(cents),
+                    Sha256.hash(photo).toHex())));
+        }
+    }
+
+    /** An officer's decision, with its reason as the family reads it. */
+    public record Ruling(Hash officer, boolean approved, String reason) {}
+
+    CostClaim with(Optional<Ruling> nextRuling, boolean nextOpen) {
+        return new CostClaim(household, bill, terms, photo, advice, nextRuling, nextOpen);
+    }
+
+    /** The same as an officer has entered it, which the program never pays by itself. */
+    CostClaim entered() {
+        return new CostClaim(
+                household, bill, terms, photo, advice.isInFavour() ? Advice.MEETS_RULES : advice, ruling, isOpen);
+    }
+}

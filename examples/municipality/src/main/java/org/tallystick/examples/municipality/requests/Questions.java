@@ -1,0 +1,102 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
+import org.tallystick.examples.municipality.requests.RequestOperations.QuestionView;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Questions of parents and shops. */
+record Questions(Town town) {
+    static final int MAX_LENGTH = 1_000;
+
+    private static final int MAX_OPEN = 10;
+
+    /** Leaves room for complaints within what one lookup answers. */
+    private static final int MAX_OF_A_SENDER = 500;
+
+    void ask(AskQuestion asked, WriteRequest request) {
+        String text = TypedText.required(asked.text(), MAX_LENGTH);
+        Optional<Addressee> parent =
+                town.shop(request.caller()).isPresent() ? Optional.empty() : Optional.of(town.holder(request));
+        Operation.require(
+                parent.filter(known -> town.households().isBeingErased(known.household()))
+                        .isEmpty(),
+                "BeingErased");
+        Hash from = parent.map(known -> known.household().id())
+                .orElse(request.caller().hash());
+        Optional<Parent> author = parent.map(Addressee::parent);
+        List<Version<Question>> all = town.dossiers().lookup(Question.BY_SENDER, from);
+        List<String> open = all.stream()
+                .map(Version::value)
+                .filter(question -> question.isOpen()
+                        && question.complaint().isEmpty()
+                        && question.parent().equals(author))
+                .map(Question::text)
+                .toList();
+        if (!open.contains(text)) {
+            Operation.require(open.size() < MAX_OPEN && all.size() < MAX_OF_A_SENDER, "TooManyRequests");
+            request.file(Edit.create(
+                    new Question(from, author, town.kit().now(), text, Optional.empty(), Optional.empty(), true)));
+        }
+    }
+
+    void answer(AnswerQuestion answer, WriteRequest request) {
+        Version<Question> version = town.dossiers().get(answer.id(), Question.class);
+        Question question = version.value();
+        Operation.require(question.isOpen(), "Overtaken");
+        Optional<String> text = Optional.of(TypedText.required(answer.text(), MAX_LENGTH));
+        request.file(version.revise(question.with(text, question.complaint().isPresent())));
+    }
+
+    /** Complaints first. They have their own bound, so that neither kind pushes the other out. */
+    List<QuestionView> waiting(int max) {
+        return Stream.of(true, false)
+                .flatMap(isComplaint ->
+                        town.dossiers().lookup(Question.BY_OPEN, isComplaint, 0, max).versions().stream())
+                .map(question -> view(question, true))
+                .toList();
+    }
+
+    List<QuestionView> of(Hash from, Predicate<Question> wanted, boolean forStaff) {
+        return town.dossiers().lookup(Question.BY_SENDER, from).stream()
+                .filter(question -> wanted.test(question.value()))
+                .sorted(Comparator.comparing(question -> question.value().at()))
+                .map(question -> view(question, forStaff))
+                .toList();
+    }
+
+    private QuestionView view(Version<Question> version, boolean forStaff) {
+        Question question = version.value();
+        Optional<String> family = town.dossiers()
+                .find(question.from(), Household.class)
+                .map(Version::value)
+                .map(household -> question.parent()
+                        .flatMap(household::guardian)
+                        .map(Guardian::name)
+                        .orElse(household.name()));
+        String name = family.or(() -> town.shop(new AccountId(question.from()))
+                        .map(shop -> shop.value().name()))
+                .orElse("");
+        Optional<ComplaintView> complaint = question.complaint()
+                .flatMap(id -> town.dossiers().find(id, Complaint.class))
+                .map(found -> new Complaints(town).view(found, forStaff));
+        return new QuestionView(version.id(), name, family.isPresent(), question, complaint);
+    }
+}

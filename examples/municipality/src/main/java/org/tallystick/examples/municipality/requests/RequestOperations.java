@@ -1,0 +1,130 @@
+package org.tallystick.examples.municipality.requests;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Staff;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.examples.municipality.requests.Complaint.Topic;
+import org.tallystick.examples.municipality.requests.CostClaim.Advice;
+import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+import org.tallystick.model.MaxItems;
+
+/** Requests for school costs, questions and complaints. One officer can decline and answer; paying and closing take two. */
+public final class RequestOperations {
+    /**
+     * Asks back school costs, and sets the amount aside. The same request again changes nothing.
+     *
+     * @param photo a JPEG of at most 2 MiB; empty where the scheme asks for no bill
+     * @param claim a {@code Claim} of {@link ClaimTerms#request}, signed by the phone's key for the right
+     */
+    public record ClaimCosts(ClaimTerms terms, Blob photo, Signed<Instruction> claim)
+            implements Operation.Write<ClaimView> {}
+
+    /** Prepares the payment of a bill that a person without a phone has brought. */
+    public record EnterCosts(AccountId right, ClaimTerms terms, Blob photo) implements Operation.Write<Draft> {}
+
+    /** Prepares the payment of some requests. */
+    public record ApproveClaims(@MaxItems(50) List<ReasonedClaim> claims) implements Operation.Write<Draft> {}
+
+    /** Declines a request at once. */
+    public record DeclineClaim(Hash id, String reason) implements Operation.Write<Void> {}
+
+    /** A request, and the reason as the family reads it. */
+    public record ReasonedClaim(Hash id, String reason) {}
+
+    /** The photo of a request. */
+    public record ShowBill(Hash id) implements Operation.Read<Blob> {}
+
+    /**
+     * A request.
+     *
+     * @param booking empty for a bill that an officer has entered, until a colleague approves
+     * @param ruling the reason of the decision that stands
+     * @param order that waits for a colleague; only in the inbox
+     */
+    public record ClaimView(
+            Hash id,
+            Hash household,
+            AccountId right,
+            String member,
+            Expense expense,
+            LocalDate date,
+            long cents,
+            boolean hasPhoto,
+            Advice advice,
+            Optional<PaymentId> payment,
+            Optional<Booking> booking,
+            Optional<String> ruling,
+            Optional<Hash> order) {}
+
+    /** A parent or a shop asks a person. The same text is filed only once while it waits. */
+    public record AskQuestion(String text) implements Operation.Write<Void> {}
+
+    /** Answers a question, which closes it; a complaint stays open. */
+    public record AnswerQuestion(Hash id, String text) implements Operation.Write<Void> {}
+
+    /** A question, with the name of the household or shop. */
+    public record QuestionView(
+            Hash id, String name, boolean fromFamily, Question question, Optional<ComplaintView> complaint) {}
+
+    /** A parent says "this was not me". Card and payment are as in {@link Complaint}; paper that is meant is blocked at once. */
+    public record Complain(Topic topic, Optional<AccountId> card, Optional<Long> payment, String text)
+            implements Operation.Write<Void> {}
+
+    /** An officer opens a complaint for a family without a phone. */
+    public record EnterComplaint(Hash household, String text) implements Operation.Write<Void> {}
+
+    /** Prepares the end of a complaint, with the answer that the family reads. */
+    public record CloseComplaint(Hash id, boolean isUpheld, String text) implements Operation.Write<Draft> {}
+
+    /** A page of all complaints, the newest first; from 0. For officers and auditors. */
+    public record ListComplaints(long before) implements Operation.Read<ComplaintPage> {}
+
+    /** Some complaints. */
+    public record ComplaintPage(List<ComplaintView> complaints, Optional<Long> next) {}
+
+    /**
+     * A complaint.
+     *
+     * @param involved empty for the family
+     * @param isUpheld empty while it is open
+     */
+    public record ComplaintView(
+            Hash id,
+            Instant at,
+            Topic topic,
+            Hash household,
+            Optional<DisputedSale> sale,
+            List<Staff> involved,
+            Optional<Boolean> isUpheld) {}
+
+    /** The payment that a complaint is about. */
+    public record DisputedSale(PaymentId id, String shop, Amount cents, Basis basis, Instant at) {}
+
+    /** The 50 oldest requests, questions and complaints that wait for an officer. */
+    public record ShowInbox() implements Operation.Read<RequestList> {}
+
+    /** Those of the parent or shop that asks. */
+    public record MyRequests() implements Operation.Read<RequestList> {}
+
+    /** Those of a household or a shop, for an officer. */
+    public record RequestsOf(Hash id) implements Operation.Read<RequestList> {}
+
+    /** Requests and questions, the oldest first. */
+    public record RequestList(List<ClaimView> claims, List<QuestionView> questions) {}
+
+    private RequestOperations() {}
+}

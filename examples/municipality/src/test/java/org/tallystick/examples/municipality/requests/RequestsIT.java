@@ -1,0 +1,179 @@
+package org.tallystick.examples.municipality.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.application.Secrets;
+import org.tallystick.contract.Blob;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Decline;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.demo.Caseworker;
+import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.Phone;
+import org.tallystick.examples.municipality.demo.Residents;
+import org.tallystick.examples.municipality.demo.Residents.Resident;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.requests.Complaint.Topic;
+import org.tallystick.examples.municipality.requests.CostClaim.Advice;
+import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
+import org.tallystick.examples.municipality.requests.CostClaim.Expense;
+import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
+import org.tallystick.examples.municipality.requests.RequestOperations.ApproveClaims;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView;
+import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
+import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
+import org.tallystick.examples.municipality.requests.RequestOperations.EnterCosts;
+import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
+import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
+import org.tallystick.examples.municipality.requests.RequestOperations.ReasonedClaim;
+import org.tallystick.examples.municipality.requests.RequestOperations.RequestList;
+import org.tallystick.examples.municipality.requests.RequestOperations.ShowBill;
+import org.tallystick.examples.municipality.requests.RequestOperations.ShowInbox;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** School costs, questions and complaints, over HTTP. */
+class RequestsIT {
+    private static MadeUpTown town;
+    private static Scheme bills;
+    private static Scheme direct;
+
+    private final Resident family = Residents.household(town, bills, direct);
+    private final Phone phone = Phone.activate(town, family.letter());
+    private final AccountId right = family.right(bills);
+
+    @BeforeAll
+    static void start() {
+        town = SharedTown.get();
+        bills = SchemeDesk.create(town, SchemeDesk.bills("Bills"));
+        direct = SchemeDesk.create(town, SchemeDesk.offer("Direct", Form.ON_REQUEST, Quantity.cents(30_000)));
+    }
+
+    private static void refused(String reason, Runnable action) {
+        assertThatThrownBy(action::run).hasMessage(reason);
+    }
+
+    private static ClaimTerms terms(long cents) {
+        return new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), cents);
+    }
+
+    private RequestList own() {
+        return phone.client().call(new MyRequests());
+    }
+
+    @Test
+    void aRequestThatIsRefusedLeavesNothingForAnotherToUse() {
+        ClaimTerms terms = terms(12_498);
+        ClaimCosts honest = phone.claimOf(family.right(direct), terms, Bytes.EMPTY);
+        Signed<Instruction> signed = honest.claim();
+        Signed<Instruction> forged = new Signed<>(
+                signed.ledger(),
+                signed.contract(),
+                signed.statement(),
+                signed.signer(),
+                phone.instruct(family.right(direct), new Decline()).signatures());
+        refused("WrongSignature", () -> phone.client().call(new ClaimCosts(terms, honest.photo(), forged)));
+        refused("BadPhoto", () -> phone.client().call(phone.claimOf(right, terms, Bytes.fromHex("ffd8ff"))));
+        refused("BadPhoto", () -> phone.client().call(phone.claimOf(right, terms, Bytes.EMPTY)));
+        ClaimCosts withBill = phone.claimOf(right, terms, Caseworker.newPhoto());
+        refused(
+                "OtherRequest",
+                () -> phone.client().call(new ClaimCosts(terms, Blob.of(Caseworker.newPhoto()), withBill.claim())));
+        refused(
+                "OtherRequest",
+                () -> phone.client().call(new ClaimCosts(terms(12_498), withBill.photo(), withBill.claim())));
+        refused("NotEnoughLeft", () -> phone.claim(right, Expense.TRIP, 30_001));
+        assertThat(own().claims()).isEmpty();
+
+        ClaimView claim = phone.client().call(withBill);
+        assertThat(claim.booking()).contains(Booking.CLAIMED);
+        assertThat(phone.client().call(withBill)).isEqualTo(claim);
+        ClaimView withoutBill = phone.client().call(honest);
+        assertThat(withoutBill.advice() + " " + withoutBill.booking().orElseThrow())
+                .isIn("PAID_AUTOMATICALLY PAID", "SPOT_CHECK CLAIMED");
+    }
+
+    @Test
+    void oneOfficerDeclinesButOnlyTwoPay() throws IOException {
+        Bytes photo = Caseworker.newPhoto();
+        ClaimView first = phone.client().call(phone.claimOf(right, terms(700), photo));
+        ClaimView again = phone.client().call(phone.claimOf(right, terms(700), photo));
+        assertThat(again.advice()).isEqualTo(Advice.SAME_PHOTO);
+        assertThat(town.officer(0).call(new ShowBill(first.id())).open()).hasBinaryContent(photo.toArray());
+
+        Hash overtaken = town.officer(0).prepare(new ApproveClaims(List.of(new ReasonedClaim(again.id(), "A friend"))));
+        assertThat(own().claims())
+                .allMatch(claim -> claim.booking().equals(Optional.of(Booking.CLAIMED))
+                        && claim.ruling().isEmpty());
+        assertThat(town.officer(1).call(new ShowOrder(overtaken)).notes())
+                .extracting(Note::key)
+                .contains("AgainstAdvice");
+        Caseworker.decline(town, "Sent twice", again.id());
+        assertThat(town.officer(1).approve(overtaken).failed()).isEqualTo(1);
+
+        Caseworker.approve(town, "Covered", first.id());
+        refused("Overtaken", () -> Caseworker.decline(town, "No", first.id()));
+        assertThat(own().claims())
+                .extracting(claim ->
+                        claim.booking().orElseThrow() + " " + claim.ruling().orElseThrow())
+                .containsExactly("PAID Covered", "CANCELLED Sent twice");
+        assertThat(town.officer(0).call(new ShowInbox()).claims())
+                .noneMatch(claim -> claim.household().equals(family.id()));
+    }
+
+    @Test
+    void anEnteredBillIsPaidOnlyByAnOrder() {
+        EnterCosts entry = new EnterCosts(right, terms(2_500), Blob.of(Caseworker.newPhoto()));
+        Hash order = town.officer(0).prepare(entry);
+        refused("AlreadyEntered", () -> town.officer(0).call(entry));
+        assertThat(own().claims()).isEmpty();
+        assertThat(town.officer(1).call(new ShowInbox()).claims())
+                .anyMatch(claim -> claim.order().equals(Optional.of(order)));
+        town.officer(1).approve(order);
+        assertThat(own().claims())
+                .singleElement()
+                .matches(claim -> claim.booking().equals(Optional.of(Booking.PAID)));
+    }
+
+    @Test
+    void anAnswerClosesAQuestionButNoComplaint() {
+        phone.ask("A private matter");
+        phone.ask("A private matter");
+        Complain complain = new Complain(Topic.BANK_ACCOUNT, Optional.empty(), Optional.empty(), "Not my account");
+        phone.client().call(complain);
+        phone.client().call(complain);
+        own().questions().forEach(question -> town.officer(0).call(new AnswerQuestion(question.id(), "All is well")));
+        assertThat(own().questions())
+                .extracting(view -> view.question().isOpen())
+                .containsExactly(false, true);
+
+        Hash complaint = own().questions().get(1).complaint().orElseThrow().id();
+        Hash order = town.officer(0).prepare(new CloseComplaint(complaint, true, "We have changed it back"));
+        assertThat(own().questions().get(1).complaint().orElseThrow().isUpheld())
+                .isEmpty();
+        town.officer(1).approve(order);
+        Patience.await(
+                "the finding at the auditor's",
+                () -> town.auditor().call(new ListComplaints(0)).complaints().stream()
+                        .anyMatch(found ->
+                                found.id().equals(complaint) && found.isUpheld().equals(Optional.of(true))));
+        refused("NotFound", () -> phone.complain(new PaymentId(new AccountId(Secrets.random()), 1), "Not mine"));
+    }
+}
