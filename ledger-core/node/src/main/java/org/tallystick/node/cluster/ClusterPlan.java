@@ -1,5 +1,6 @@
 package org.tallystick.node.cluster;
 
+import java.nio.file.FileAlreadyExistsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +49,12 @@ final class ClusterPlan {
         ClusterFile file = new ClusterFile(ClusterKeys.random(), nodeNames, governorNames(), reserved);
         Genesis genesis = genesis(file);
         Files.createDirectories(directory);
-        GenesisFile.save(directory.resolve(GENESIS_FILE), genesis);
-        file.save(directory);
+        Path genesisFile = directory.resolve(GENESIS_FILE);
+        if (Files.exists(genesisFile)) {
+            throw new FileAlreadyExistsException(genesisFile.toString(), null, "it is the genesis of another ledger");
+        }
+        file.save(directory); // first, so that a founding that is killed here can be resumed
+        GenesisFile.save(genesisFile, genesis);
     }
 
     private void resume(Path directory, PortReservations ports) throws IOException {
@@ -60,6 +65,9 @@ final class ClusterPlan {
         }
         List<Integer> reserved = file.ports().stream().map(ports::reserve).toList();
         file.withPorts(reserved).save(directory);
+        if (!Files.exists(directory.resolve(GENESIS_FILE))) {
+            GenesisFile.save(directory.resolve(GENESIS_FILE), genesis(file));
+        }
     }
 
     private List<String> nodeNames() {

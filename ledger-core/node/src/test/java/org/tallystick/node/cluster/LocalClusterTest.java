@@ -1,5 +1,6 @@
 package org.tallystick.node.cluster;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,6 +76,19 @@ class LocalClusterTest {
         oneValidator().names("assen").found().close();
 
         assertThatThrownBy(() -> oneValidator().names("breda").found()).hasMessageContaining("has the nodes [assen]");
+    }
+
+    @Test
+    void aFoundingThatWasKilledBetweenItsTwoFilesIsResumed() throws IOException {
+        Object validators;
+        try (LocalCluster first = LocalCluster.in(directory).found()) {
+            validators = first.genesis().validators();
+        }
+        Files.delete(directory.resolve("genesis.json"));
+
+        try (LocalCluster resumed = LocalCluster.in(directory).found()) {
+            assertThat(resumed.genesis().validators()).isEqualTo(validators);
+        }
     }
 
     @Test

@@ -86,7 +86,7 @@ final class Founding {
             Files.writeString(home.resolve("passphrase"), PASSPHRASE);
             cluster.exportIdentity(index, home.resolve("node.p12"), PASSPHRASE.toCharArray());
         }
-        if (!Files.exists(home.resolve("account.p12"))) {
+        if (name.equals(MadeUpTown.TOWN) && !Files.exists(home.resolve("account.p12"))) {
             PrivateKey governor = cluster.governorKey(GOVERNORS.indexOf(name));
             KeyFile.create(home.resolve("account.p12"), NodeSettings.ACCOUNT_KEY, governor, PASSPHRASE.toCharArray());
         }
@@ -106,6 +106,8 @@ final class Founding {
                 peers,
                 "governor",
                 governor.hash().toHex(),
+                "keeper",
+                String.valueOf(cluster.name(index).equals(MadeUpTown.TOWN)), // one is enough, and key files are slow to open
                 "accept-decided-code",
                 "true");
     }

@@ -1,5 +1,8 @@
 package org.tallystick.examples.municipality.demo;
 
+import org.tallystick.contract.governance.Change;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
@@ -79,6 +82,7 @@ public final class MadeUpTown implements AutoCloseable {
 
     private final Path directory;
     private final boolean processes;
+    private final FileChannel lock;
     private final SharedClock clock;
     private final LocalCluster cluster;
     private final Map<String, NodeSettings> settings = new ConcurrentHashMap<>();
@@ -93,8 +97,17 @@ public final class MadeUpTown implements AutoCloseable {
     public MadeUpTown(Path directory, boolean processes) throws IOException {
         this.directory = Files.createDirectories(directory.toAbsolutePath());
         this.processes = processes;
-        this.clock = new SharedClock(this.directory);
-        this.cluster = Founding.cluster(this.directory);
+        this.lock = FileChannel.open(this.directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (lock.tryLock() == null) {
+                throw new IOException("another program runs the town in " + directory + "; end that first");
+            }
+            this.clock = new SharedClock(this.directory);
+            this.cluster = Founding.cluster(this.directory);
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
     }
 
     /** A town in this JVM that serves. */
@@ -122,10 +135,8 @@ public final class MadeUpTown implements AutoCloseable {
 
     private void closeAndDelete() {
         close();
-        try (Stream<Path> tree = Files.walk(directory)) {
-            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        try {
+            Takeover.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -137,12 +148,14 @@ public final class MadeUpTown implements AutoCloseable {
         ORGANISATIONS.parallelStream().forEach(name -> Founding.install(cluster, name, home(name)));
         progress.accept("Starting their nodes");
         ORGANISATIONS.parallelStream().forEach(this::start);
+        new Takeover(directory).depositKeys(home(TOWN));
         progress.accept("Waiting until they agree");
         cluster.awaitRunning(ORGANISATIONS.indexOf(FOUNDATION));
         progress.accept("Checking the governors' mandates for the town and its auditor");
         for (String name : List.of(AUDITOR, TOWN)) {
             Founding.giveMandate(cluster, ledger(), name, settings.get(name));
         }
+        finishTakeover();
         progress.accept("Waiting for the pages");
         List.of(TOWN, AUDITOR).forEach(this::awaitServing);
         catchUp();
@@ -155,7 +168,31 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** The directory of an organisation's node. */
     public Path home(String organisation) {
-        return directory.resolve(organisation);
+        Takeover takeover = new Takeover(directory);
+        return organisation.equals(TOWN) && takeover.hasSuccessor() ? takeover.successor() : directory.resolve(organisation);
+    }
+
+    /**
+     * Ends the town's node, and starts a successor under the same address, as {@code docs/run-a-town.md} describes. The old
+     * directory stays as it is. Returns when the successor serves; {@link #open} finishes a takeover that was interrupted.
+     *
+     * @throws IOException if there is a successor already
+     */
+    public void takeOver() throws IOException {
+        Takeover takeover = new Takeover(directory);
+        if (takeover.hasSuccessor()) {
+            throw new IOException("the neighbour has taken over already");
+        }
+        stop(TOWN);
+        takeover.prepareSuccessor(ledger(), cluster.identity(ORGANISATIONS.indexOf(TOWN)).nodeId());
+        start(TOWN);
+        finishTakeover();
+        awaitServing(TOWN);
+        catchUp();
+    }
+
+    private void finishTakeover() {
+        new Takeover(directory).letVote(() -> cluster.decideThrough(ledger(), new Change.SetParameters(ledger().config().parameters())));
     }
 
     /** Starts an organisation's node, or starts it again. It does not serve at once; see {@link #awaitServing}. */
@@ -351,5 +388,10 @@ public final class MadeUpTown implements AutoCloseable {
     public void close() {
         ORGANISATIONS.forEach(this::stop);
         cluster.close();
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

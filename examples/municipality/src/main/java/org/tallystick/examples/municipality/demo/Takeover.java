@@ -1,0 +1,96 @@
+package org.tallystick.examples.municipality.demo;
+
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import java.util.Comparator;
+import java.nio.file.Files;
+import java.io.IOException;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerStores;
+import java.util.List;
+import java.util.Map;
+import org.tallystick.model.NodeId;
+import java.nio.file.Path;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import java.io.UncheckedIOException;
+
+/**
+ * The files of a takeover. The neighbour keeps the town's encrypted keys and its settings; blocks and dossiers come from the other
+ * nodes. Every step can be repeated after a kill.
+ *
+ * @param directory of the whole town
+ */
+record Takeover(Path directory) {
+    private static final List<String> DEPOSITED = List.of(
+            "genesis.json", "node.p12", "account.p12", "service.p12", "sign-in.p12", "pin.p12", "passphrase", MadeUpNode.SETTINGS);
+
+    /** Stands in the successor's directory until the governors have begun a new epoch. */
+    private static final String AWAITS_EPOCH = "awaits-epoch";
+
+    Path successor() {
+        return directory.resolve("municipality-at-neighbour");
+    }
+
+    boolean hasSuccessor() {
+        return Files.exists(successor());
+    }
+
+    private Path deposit() {
+        return directory.resolve("keys-at-neighbour");
+    }
+
+    /** Gives the neighbour what a successor needs and cannot fetch. */
+    void depositKeys(Path home) {
+        try {
+            copyFiles(home, deposit());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot give the neighbour the town's keys", e);
+        }
+    }
+
+    /** Makes the successor's directory, whole or not at all, from the deposit and a backup of another member's node. */
+    void prepareSuccessor(Ledger member, NodeId town) throws IOException {
+        Path draft = directory.resolve("successor.draft");
+        deleteTree(draft);
+        copyFiles(deposit(), draft);
+        Path backup = draft.resolve("ledger.backup");
+        member.operations().backup(backup).join();
+        LedgerStores.restore(backup, RocksDbStorage.at(draft.resolve("store")), member.genesis());
+        Files.delete(backup);
+        AttachmentRecords.Duties duties = member.query(new AttachmentRecords.DutiesOf(AccountCodec.idOf(town.key()))).join();
+        MadeUpNode.set(draft, Map.of("declare-loss", duties.store().lossCode()));
+        Files.createFile(draft.resolve(AWAITS_EPOCH));
+        Files.move(draft, successor(), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** A restored validator votes only from a new epoch on. Has that decided, unless there is no need. */
+    void letVote(Runnable beginEpoch) {
+        Path mark = successor().resolve(AWAITS_EPOCH);
+        if (Files.exists(mark)) {
+            beginEpoch.run();
+            try {
+                Files.delete(mark);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private static void copyFiles(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        for (String name : DEPOSITED) {
+            Files.copy(from.resolve(name), to.resolve(name), StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    /** Deletes a directory with all that it has, if it exists. */
+    static void deleteTree(Path root) throws IOException {
+        try (Stream<Path> tree = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
+            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+    }
+}

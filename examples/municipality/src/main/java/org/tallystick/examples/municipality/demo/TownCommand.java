@@ -1,0 +1,120 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.io.BufferedReader;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.StandardOpenOption;
+import java.io.UncheckedIOException;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command line of {@code examples/municipality.sh}. */
+@Command(
+        name = "municipality.sh",
+        mixinStandardHelpOptions = true,
+        version = "Tallystick municipality 0.1.0-SNAPSHOT",
+        description = "Starts a made-up town with four nodes, and prints an address for each role.")
+public final class TownCommand implements Callable<Integer> {
+    private static final String LOG = "town.log";
+
+    @Option(names = "--dir", paramLabel = "DIR", description = "Where the town is kept; by default in a new temporary directory.")
+    private Path directory;
+
+    /** The terminal's standard error; {@link System#err} becomes the log. */
+    private final PrintStream terminal = System.err;
+
+    private TownCommand() {}
+
+    /** Exits with 1 after a failure, and with 2 for a wrong command line. */
+    public static void main(String[] arguments) {
+        System.setProperty("http.maxConnections", "64");
+        TownCommand command = new TownCommand();
+        System.exit(new CommandLine(command)
+                .setExecutionExceptionHandler((fault, line, parsed) -> command.fail(fault))
+                .execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Path home = directory == null ? Files.createTempDirectory("kerfstede") : Files.createDirectories(directory);
+        logTo(home.resolve(LOG));
+        System.out.println("Starting four nodes. Their files and logs are in " + home);
+        try (MadeUpTown town = new MadeUpTown(home, false)) {
+            return serve(town);
+        }
+    }
+
+    /** Appends, so that no start removes what an earlier one has written. */
+    private static void logTo(Path log) throws IOException {
+        OutputStream file = Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        System.setErr(new PrintStream(file, true, StandardCharsets.UTF_8));
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "info");
+        System.err.println("The town starts at " + Instant.now() + ".");
+    }
+
+    /** Says in one line what has gone wrong. The details go to the log, if there is one yet. */
+    private int fail(Exception fault) {
+        terminal.println("municipality.sh: " + sentenceOf(fault));
+        if (!terminal.equals(System.err)) {
+            fault.printStackTrace();
+            terminal.println(LOG + " in the town's directory has more. It is safe to start again.");
+        }
+        return 1;
+    }
+
+    private static String sentenceOf(Throwable fault) {
+        if (fault instanceof FileSystemException file) {
+            return file.getFile() + " cannot be used" + (file.getReason() == null ? "" : ": " + file.getReason());
+        }
+        boolean wraps = fault instanceof CompletionException || fault instanceof UncheckedIOException || fault.getMessage() == null;
+        return wraps && fault.getCause() != null ? sentenceOf(fault.getCause()) : Objects.requireNonNullElse(fault.getMessage(), fault.toString());
+    }
+
+    private int serve(MadeUpTown town) throws IOException, InterruptedException {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        try (StartReport report = new StartReport(System.out)) {
+            town.open(report);
+            report.accept("Making up people, shops and schemes");
+            addresses.put("Officer", town.uri() + "/app/#/office");
+            addresses.put("Auditor", town.auditorUri() + "/app/#/audit");
+        }
+        addresses.put("Ledger", town.auditorUri() + "/");
+        System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
+        addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
+        System.out.println("\nWhat one officer prepares, another approves: sign out, and sign in as a colleague.");
+        System.out.println("The ledger's page shares its sign-in with the auditor's.");
+        System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
+        BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = typed.readLine(); line != null; line = typed.readLine()) {
+            if (line.strip().equals("takeover")) {
+                takeOver(town);
+            }
+        }
+        new CountDownLatch(1).await();
+        return 0;
+    }
+
+    private void takeOver(MadeUpTown town) {
+        try (StartReport report = new StartReport(System.out)) {
+            report.accept("Starting a successor at the neighbour's");
+            town.takeOver();
+            System.out.println("The neighbour runs the service now, at the same addresses.");
+        } catch (IOException e) {
+            terminal.println("municipality.sh: " + sentenceOf(e));
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package org.tallystick.examples.municipality;
+
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.contracts.entitlement.RightRecords.Issue;
+import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
+import java.util.List;
+import java.time.LocalDate;
+import org.tallystick.examples.municipality.Household.Member;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.Sha256;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class HouseholdTest {
+    private static final Scheme SCHEME = new Scheme("town/pass/2027");
+    private static final Quantity AMOUNT = Quantity.cents(100);
+
+    private final LetterKeys letters = new LetterKeys(use -> Sha256.hash(Bytes.utf8(use)));
+    private final Guardian first = letters.guardian("A", Optional.empty());
+    private final Guardian second = letters.guardian("B", Optional.empty());
+    private final Member child = member(Optional.empty());
+    private final Member adult = member(Optional.of(Parent.SECOND));
+    private final Household household = new Household(
+            "1", new Address("Markt", "1", "9999 AA", "Stad"), Optional.empty(), 100, List.of(first, second), List.of(child, adult));
+
+    private static Member member(Optional<Parent> self) {
+        return Member.of("111222333", "Sam", LocalDate.of(2000, 1, 1), self).in(SCHEME);
+    }
+
+    @Test
+    void bothLettersOpenTheRightOfAChild() {
+        AccountId right = child.rightIn(SCHEME);
+        assertThat(letters.issue(household, child, SCHEME, AMOUNT))
+                .containsExactly(new Issue(SCHEME, right, AMOUNT, List.of(letters.accountFor(first, right), letters.accountFor(second, right))));
+    }
+
+    @Test
+    void onlyTheOwnLetterOpensTheRightOfAnAdult() {
+        AccountId right = adult.rightIn(SCHEME);
+        assertThat(household.membersOf(Parent.FIRST)).containsExactly(child);
+        assertThat(letters.issue(household, adult, SCHEME, AMOUNT))
+                .containsExactly(new Issue(SCHEME, right, AMOUNT, List.of()), new IssueLetter(right, Parent.SECOND, letters.accountFor(second, right)));
+    }
+
+    @Test
+    void rightsFollowFromTheSaltAndNotFromThePerson() {
+        assertThat(List.of(child.rightIn(SCHEME), adult.rightIn(SCHEME), child.rightIn(new Scheme("town/other")))).doesNotHaveDuplicates();
+        assertThat(child.in(SCHEME).rights()).containsExactly(child.rightIn(SCHEME));
+    }
+
+    @Test
+    void theCommitmentOfAnAccountChangesExactlyWhenTheAccountDoes() {
+        BankAccount account = BankAccount.of("A", "NL91ABNA0417164300");
+        BankAccount other = account.changedTo("A", "NL69TEST0000000001");
+        assertThat(other.commitment()).isNotEqualTo(account.commitment());
+        assertThat(other.changedTo("A", account.iban()).commitment()).isEqualTo(account.commitment());
+        assertThat(BankAccount.of("A", account.iban()).commitment()).isNotEqualTo(account.commitment());
+    }
+}
