@@ -82,7 +82,7 @@ abstract class TownBrowser extends InBrowser {
 
     private static Page signIn(Page page, String name) {
         page.locator("main button").first().click();
-        page.locator("main").getByText(name).first().click();
+        page.click("button[aria-label*='" + name + "']");
         page.waitForSelector("header nav");
         return page;
     }

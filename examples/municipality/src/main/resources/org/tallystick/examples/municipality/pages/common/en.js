@@ -21,4 +21,5 @@ export default {
   'quantity.uses': '{count} visits',
   'quantity.uses.one': '1 visit',
   'reason.BadText': 'The text is empty or too long. Change it and try again.',
+  'reason.NoRight': 'This credit is not known. Check the code, or ask the town.',
 };

@@ -21,4 +21,5 @@ export default {
   'quantity.uses': '{count} keer',
   'quantity.uses.one': '1 keer',
   'reason.BadText': 'De tekst is leeg of te lang. Pas hem aan en probeer het opnieuw.',
+  'reason.NoRight': 'Dit tegoed is niet bekend. Controleer de code, of vraag het de gemeente.',
 };
