@@ -1,50 +1,51 @@
 package org.tallystick.acceptance;
 
-import org.tallystick.examples.municipality.TownApplication.AboutTown;
-import org.junit.jupiter.api.AfterEach;
-import org.tallystick.application.ApplicationClient;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.security.cert.CertificateFactory;
-import org.tallystick.node.cluster.ChildJvm;
-import java.time.Clock;
-import java.util.function.Consumer;
-import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
-import java.time.Duration;
-import java.nio.file.Files;
-import org.tallystick.model.Hash;
-import java.util.HashMap;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
-import java.time.LocalDate;
-import org.tallystick.application.signin.MadeUpProvider;
-import java.util.Map;
-import java.nio.file.Path;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.application.KitOperations.ShowOrder;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-import java.io.StringWriter;
-import org.tallystick.application.Orders.Summary;
-import org.tallystick.node.cli.Tallystick;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import java.net.URI;
-import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.security.cert.CertificateFactory;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.acceptance.TownGuide.GuideBlock;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.examples.municipality.TownApplication.AboutTown;
+import org.tallystick.examples.municipality.demo.SchemeDesk;
+import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
+import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.model.Hash;
+import org.tallystick.node.cli.Tallystick;
+import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.Postgres;
 
 /** Types what {@code run-a-town.md} says. Each node is the program in a process of its own; short commands run in this JVM. */
@@ -89,9 +90,15 @@ class RunATownIT {
         assertThat(home(TOWN).resolve("service.p12")).doesNotExist();
         assertThat(first.call(new AboutTown()).publicUrl()).isEqualTo(gateway(TOWN) + "/app/");
         ApplicationClient auditor = staff("auditor", "Cas");
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(
-                        auditor.call(new ShowOrder(before)).summary().approver().orElseThrow().staff().name())
-                .isEqualTo("Bo"));
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(auditor.call(new ShowOrder(before))
+                                .summary()
+                                .approver()
+                                .orElseThrow()
+                                .staff()
+                                .name())
+                        .isEqualTo("Bo"));
 
         nodes.remove(TOWN).kill();
         handOverKeys();
@@ -103,7 +110,8 @@ class RunATownIT {
 
     private static Hash startScheme(ApplicationClient first, ApplicationClient second, String title) {
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
-        CreateScheme scheme = new CreateScheme(SchemeDesk.budget(title), today, today.plusYears(1), 100_000, 1, true, true);
+        CreateScheme scheme =
+                new CreateScheme(SchemeDesk.budget(title), today, today.plusYears(1), 100_000, 1, true, true);
         Summary order = second.approve(first.submit(first.call(scheme).order()));
         assertThat(order.done()).isEqualTo(1);
         return order.order();
@@ -111,7 +119,8 @@ class RunATownIT {
 
     private ApplicationClient staff(String organisation, String name) {
         PrivateKey key = PrivateKey.generate(new SecureRandom());
-        ApplicationClient client = new ApplicationClient(gateway(organisation), Hash.fromHex(learned.get("ID")), key, Clock.systemUTC());
+        ApplicationClient client =
+                new ApplicationClient(gateway(organisation), Hash.fromHex(learned.get("ID")), key, Clock.systemUTC());
         await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> MadeUpProvider.signIn(client, name));
         return client;
     }
@@ -134,7 +143,11 @@ class RunATownIT {
                 for (String organisation : block.who()) {
                     if (block.isSettings()) {
                         Path file = Files.createDirectories(home(organisation)).resolve("tallystick.properties");
-                        Files.writeString(file, adapted(line, organisation) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                        Files.writeString(
+                                file,
+                                adapted(line, organisation) + "\n",
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.APPEND);
                     } else {
                         type(organisation, line);
                     }
@@ -147,9 +160,11 @@ class RunATownIT {
     private String adapted(String line, String organisation) {
         if (line.startsWith("application.sign-in.provider")) {
             return "application.sign-in.provider=made-up\napplication.sign-in.made-up-in-public=true\n"
-                    + "application.sign-in.made-up-persons=" + (organisation.equals(TOWN) ? "Ada=officer; Bo=officer" : "Cas=auditor");
+                    + "application.sign-in.made-up-persons="
+                    + (organisation.equals(TOWN) ? "Ada=officer; Bo=officer" : "Cas=auditor");
         } else if (line.startsWith("database.url")) {
-            return "database.url=jdbc:postgresql://127.0.0.1:" + database.source().getPortNumbers()[0] + "/postgres?user=test&sslmode=disable";
+            return "database.url=jdbc:postgresql://127.0.0.1:"
+                    + database.source().getPortNumbers()[0] + "/postgres?user=test&sslmode=disable";
         }
         String adapted = line.replace("0.0.0.0", host(organisation))
                 .replace("/etc/town", directory.toString())
@@ -183,7 +198,8 @@ class RunATownIT {
 
     private static String command(List<String> words, String... more) {
         StringWriter output = new StringWriter();
-        int code = Tallystick.run(output, output, Stream.concat(words.stream(), Stream.of(more)).toArray(String[]::new));
+        int code = Tallystick.run(
+                output, output, Stream.concat(words.stream(), Stream.of(more)).toArray(String[]::new));
         // A gateway's passing warning, such as of a database that is behind, gives status the code 9.
         assertThat(code).as("%s: %s", words, output).isIn(words.contains("status") ? List.of(0, 9) : List.of(0));
         return output.toString();
@@ -214,9 +230,12 @@ class RunATownIT {
             command(words);
         }
         Files.copy(home(organisation).resolve("card.json"), directory.resolve(organisation + ".json"));
-        Files.writeString(home(organisation).resolve("database-password"), database.source().getPassword());
+        Files.writeString(
+                home(organisation).resolve("database-password"),
+                database.source().getPassword());
         if (organisation.equals(TOWN) || organisation.equals("auditor")) {
-            outside("openssl pkcs12 -export -in certificate.pem -inkey key.pem -passout file:" + organisation + "/passphrase -out " + organisation + "/gateway.p12");
+            outside("openssl pkcs12 -export -in certificate.pem -inkey key.pem -passout file:" + organisation
+                    + "/passphrase -out " + organisation + "/gateway.p12");
         }
     }
 
@@ -228,7 +247,9 @@ class RunATownIT {
             await().atMost(PATIENCE).until(() -> listens.get() || !node.isAlive());
         }
         if (organisation.equals(SUCCESSOR) && !learned.containsKey("CODE")) {
-            assertThat(node.isAlive()).as("a successor that has not declared the loss").isFalse();
+            assertThat(node.isAlive())
+                    .as("a successor that has not declared the loss")
+                    .isFalse();
             learned.put("CODE", TownGuide.found("declare-loss=(\\w+)", log(organisation)));
         }
         for (Map.Entry<String, ChildJvm> other : nodes.entrySet()) {
@@ -241,7 +262,8 @@ class RunATownIT {
     /** What the guide has the neighbour keep. The successor's empty database is H2. */
     private void handOverKeys() throws IOException {
         Files.createDirectories(home(SUCCESSOR));
-        for (String file : List.of("genesis.json", "passphrase", "node.p12", "account.p12", "sign-in.p12", "pin.p12", "gateway.p12")) {
+        for (String file : List.of(
+                "genesis.json", "passphrase", "node.p12", "account.p12", "sign-in.p12", "pin.p12", "gateway.p12")) {
             Files.copy(home(TOWN).resolve(file), home(SUCCESSOR).resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
         String settings = Files.readString(home(TOWN).resolve("tallystick.properties"));
@@ -250,25 +272,31 @@ class RunATownIT {
 
     private void outside(String line) throws Exception {
         ProcessBuilder program = new ProcessBuilder(line.split(" ")).directory(directory.toFile());
-        program.environment().put("SOFTHSM2_CONF", directory.resolve("softhsm2.conf").toString());
+        program.environment()
+                .put("SOFTHSM2_CONF", directory.resolve("softhsm2.conf").toString());
         Programs.run(program);
     }
 
     private void makeToken() throws Exception {
-        Files.writeString(directory.resolve("softhsm2.conf"), "directories.tokendir = " + Files.createDirectory(directory.resolve("tokens")));
+        Files.writeString(
+                directory.resolve("softhsm2.conf"),
+                "directories.tokendir = " + Files.createDirectory(directory.resolve("tokens")));
         Files.writeString(directory.resolve("pin"), "2718");
         outside("softhsm2-util --init-token --free --label town --so-pin 5678 --pin 2718");
-        outside("pkcs11-tool --module /usr/lib/softhsm/libsofthsm2.so --login --pin 2718 --keypairgen --key-type EC:edwards25519 --label service");
+        outside(
+                "pkcs11-tool --module /usr/lib/softhsm/libsofthsm2.so --login --pin 2718 --keypairgen --key-type EC:edwards25519 --label service");
     }
 
     /** One for both gateways, which this JVM trusts. */
     private void makeCertificate() throws Exception {
-        outside("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=test -keyout key.pem"
-                + " -out certificate.pem -addext subjectAltName=IP:" + host(TOWN) + ",IP:" + host("auditor"));
+        outside(
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=test -keyout key.pem"
+                        + " -out certificate.pem -addext subjectAltName=IP:" + host(TOWN) + ",IP:" + host("auditor"));
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         try (InputStream certificate = Files.newInputStream(directory.resolve("certificate.pem"))) {
-            trusted.setCertificateEntry("gateways", CertificateFactory.getInstance("X.509").generateCertificate(certificate));
+            trusted.setCertificateEntry(
+                    "gateways", CertificateFactory.getInstance("X.509").generateCertificate(certificate));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);

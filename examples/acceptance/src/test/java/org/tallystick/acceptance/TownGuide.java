@@ -1,9 +1,9 @@
 package org.tallystick.acceptance;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,7 +26,9 @@ final class TownGuide {
                         .results()
                         .map(block -> new GuideBlock(
                                 block.group(1).equals("properties"),
-                                block.group(2).equals("everybody") ? ORGANISATIONS : List.of(block.group(2).split(", ")),
+                                block.group(2).equals("everybody")
+                                        ? ORGANISATIONS
+                                        : List.of(block.group(2).split(", ")),
                                 block.group(3)))
                         .toList())
                 .toList();
@@ -40,7 +42,10 @@ final class TownGuide {
 
     /** The first group of a pattern in a text. */
     static String found(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().findFirst()
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
                 .orElseThrow(() -> new AssertionError("no " + pattern + " in " + text))
                 .group(1);
     }

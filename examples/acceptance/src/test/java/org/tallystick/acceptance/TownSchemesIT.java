@@ -1,11 +1,11 @@
 package org.tallystick.acceptance;
 
+import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.util.List;
-import com.microsoft.playwright.Page;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The officer's screens for schemes, and the pages' entry. */

@@ -1,20 +1,21 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
-import org.tallystick.examples.municipality.Household.Guardian;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.entitlement.RightRecords.Issue;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
-import java.util.List;
-import java.time.LocalDate;
-import org.tallystick.examples.municipality.Household.Member;
-import java.util.Optional;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.Sha256;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 
 class HouseholdTest {
     private static final Scheme SCHEME = new Scheme("town/pass/2027");
@@ -26,7 +27,12 @@ class HouseholdTest {
     private final Member child = member(Optional.empty());
     private final Member adult = member(Optional.of(Parent.SECOND));
     private final Household household = new Household(
-            "1", new Address("Markt", "1", "9999 AA", "Stad"), Optional.empty(), 100, List.of(first, second), List.of(child, adult));
+            "1",
+            new Address("Markt", "1", "9999 AA", "Stad"),
+            Optional.empty(),
+            100,
+            List.of(first, second),
+            List.of(child, adult));
 
     private static Member member(Optional<Parent> self) {
         return Member.of("111222333", "Sam", LocalDate.of(2000, 1, 1), self).in(SCHEME);
@@ -36,7 +42,11 @@ class HouseholdTest {
     void bothLettersOpenTheRightOfAChild() {
         AccountId right = child.rightIn(SCHEME);
         assertThat(letters.issue(household, child, SCHEME, AMOUNT))
-                .containsExactly(new Issue(SCHEME, right, AMOUNT, List.of(letters.accountFor(first, right), letters.accountFor(second, right))));
+                .containsExactly(new Issue(
+                        SCHEME,
+                        right,
+                        AMOUNT,
+                        List.of(letters.accountFor(first, right), letters.accountFor(second, right))));
     }
 
     @Test
@@ -44,12 +54,15 @@ class HouseholdTest {
         AccountId right = adult.rightIn(SCHEME);
         assertThat(household.membersOf(Parent.FIRST)).containsExactly(child);
         assertThat(letters.issue(household, adult, SCHEME, AMOUNT))
-                .containsExactly(new Issue(SCHEME, right, AMOUNT, List.of()), new IssueLetter(right, Parent.SECOND, letters.accountFor(second, right)));
+                .containsExactly(
+                        new Issue(SCHEME, right, AMOUNT, List.of()),
+                        new IssueLetter(right, Parent.SECOND, letters.accountFor(second, right)));
     }
 
     @Test
     void rightsFollowFromTheSaltAndNotFromThePerson() {
-        assertThat(List.of(child.rightIn(SCHEME), adult.rightIn(SCHEME), child.rightIn(new Scheme("town/other")))).doesNotHaveDuplicates();
+        assertThat(List.of(child.rightIn(SCHEME), adult.rightIn(SCHEME), child.rightIn(new Scheme("town/other"))))
+                .doesNotHaveDuplicates();
         assertThat(child.in(SCHEME).rights()).containsExactly(child.rightIn(SCHEME));
     }
 

@@ -1,26 +1,29 @@
 package org.tallystick.examples.municipality;
 
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class TownArchitectureTest {
     private static final Path SOURCES = Path.of("src/main/java/org/tallystick/examples/municipality");
     private static final Path TOWN_PAGES = Path.of("src/main/resources/org/tallystick/examples/municipality/pages");
-    private static final Path KIT_PAGES = Path.of("../../p2p/application/src/main/resources/org/tallystick/application/pages");
+    private static final Path KIT_PAGES =
+            Path.of("../../p2p/application/src/main/resources/org/tallystick/application/pages");
 
     /** The first text that is a name, in a call that refuses an operation. */
-    private static final Pattern REFUSAL = Pattern.compile("\\b(?:require|refusal)\\([^;]*?\"([A-Z][a-z]\\w+)\"\\s*[,)]");
+    private static final Pattern REFUSAL =
+            Pattern.compile("\\b(?:require|refusal)\\([^;]*?\"([A-Z][a-z]\\w+)\"\\s*[,)]");
 
     private static List<Path> files(Path folder, String ending) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
@@ -29,14 +32,18 @@ class TownArchitectureTest {
     }
 
     private static List<Path> sourcesOfTheService() throws IOException {
-        return files(SOURCES, ".java").stream().filter(file -> !file.startsWith(SOURCES.resolve("demo"))).toList();
+        return files(SOURCES, ".java").stream()
+                .filter(file -> !file.startsWith(SOURCES.resolve("demo")))
+                .toList();
     }
 
     @Test
     void theServiceNeedsNothingThatIsMadeUp() throws IOException {
-        assertThat(sourcesOfTheService()).isNotEmpty().allSatisfy(source -> assertThat(source)
-                .content(StandardCharsets.UTF_8)
-                .doesNotContain("municipality.demo", "node.cluster", "MadeUpProvider"));
+        assertThat(sourcesOfTheService())
+                .isNotEmpty()
+                .allSatisfy(source -> assertThat(source)
+                        .content(StandardCharsets.UTF_8)
+                        .doesNotContain("municipality.demo", "node.cluster", "MadeUpProvider"));
     }
 
     @ParameterizedTest
@@ -53,11 +60,15 @@ class TownArchitectureTest {
             REFUSAL.matcher(Files.readString(source)).results().forEach(found -> reasons.add(found.group(1)));
         }
         assertThat(reasons).contains("BadPeriod");
-        assertThat(reasons).filteredOn(reason -> texts.indexOf("reason." + reason + "'") < 0).isEmpty();
+        assertThat(reasons)
+                .filteredOn(reason -> texts.indexOf("reason." + reason + "'") < 0)
+                .isEmpty();
     }
 
     @Test
     void theContractsCanBePackaged() {
-        new TownApplication().contracts().forEach(contract -> assertThat(contract.ref().code()).isPresent());
+        new TownApplication()
+                .contracts()
+                .forEach(contract -> assertThat(contract.ref().code()).isPresent());
     }
 }

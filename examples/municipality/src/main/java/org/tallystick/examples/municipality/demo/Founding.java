@@ -107,7 +107,8 @@ final class Founding {
                 "governor",
                 governor.hash().toHex(),
                 "keeper",
-                String.valueOf(cluster.name(index).equals(MadeUpTown.TOWN)), // one is enough, and key files are slow to open
+                String.valueOf(
+                        cluster.name(index).equals(MadeUpTown.TOWN)), // one is enough, and key files are slow to open
                 "accept-decided-code",
                 "true");
     }

@@ -1,21 +1,19 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.contract.governance.Change;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.net.URI;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +34,7 @@ import org.tallystick.application.signin.MadeUpProvider;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.governance.Change;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Town;
@@ -97,7 +96,8 @@ public final class MadeUpTown implements AutoCloseable {
     public MadeUpTown(Path directory, boolean processes) throws IOException {
         this.directory = Files.createDirectories(directory.toAbsolutePath());
         this.processes = processes;
-        this.lock = FileChannel.open(this.directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        this.lock =
+                FileChannel.open(this.directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (lock.tryLock() == null) {
                 throw new IOException("another program runs the town in " + directory + "; end that first");
@@ -169,7 +169,9 @@ public final class MadeUpTown implements AutoCloseable {
     /** The directory of an organisation's node. */
     public Path home(String organisation) {
         Takeover takeover = new Takeover(directory);
-        return organisation.equals(TOWN) && takeover.hasSuccessor() ? takeover.successor() : directory.resolve(organisation);
+        return organisation.equals(TOWN) && takeover.hasSuccessor()
+                ? takeover.successor()
+                : directory.resolve(organisation);
     }
 
     /**
@@ -184,7 +186,8 @@ public final class MadeUpTown implements AutoCloseable {
             throw new IOException("the neighbour has taken over already");
         }
         stop(TOWN);
-        takeover.prepareSuccessor(ledger(), cluster.identity(ORGANISATIONS.indexOf(TOWN)).nodeId());
+        takeover.prepareSuccessor(
+                ledger(), cluster.identity(ORGANISATIONS.indexOf(TOWN)).nodeId());
         start(TOWN);
         finishTakeover();
         awaitServing(TOWN);
@@ -192,7 +195,9 @@ public final class MadeUpTown implements AutoCloseable {
     }
 
     private void finishTakeover() {
-        new Takeover(directory).letVote(() -> cluster.decideThrough(ledger(), new Change.SetParameters(ledger().config().parameters())));
+        new Takeover(directory)
+                .letVote(() -> cluster.decideThrough(
+                        ledger(), new Change.SetParameters(ledger().config().parameters())));
     }
 
     /** Starts an organisation's node, or starts it again. It does not serve at once; see {@link #awaitServing}. */

@@ -1,36 +1,31 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.Locale;
-import java.io.PrintStream;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Prints each step of a start, and says every few seconds that the step goes on. Safe for use by several threads. */
 final class StartReport implements Consumer<String>, AutoCloseable {
     private static final long INTERVAL_SECONDS = 5;
 
-    private final PrintStream out;
     private final long began = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private Future<?> reminder = CompletableFuture.completedFuture(null); // guarded by this
-
-    StartReport(PrintStream out) {
-        this.out = out;
-    }
 
     @Override
     public synchronized void accept(String step) {
         reminder.cancel(false);
         print(step);
-        reminder = timer.scheduleAtFixedRate(() -> print("  still at it"), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        reminder = timer.scheduleAtFixedRate(
+                () -> print("  still at it"), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     private void print(String line) {
-        out.printf(Locale.ROOT, "%4d s  %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began), line);
+        System.out.printf(Locale.ROOT, "%4d s  %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began), line);
     }
 
     @Override

@@ -1,20 +1,20 @@
 package org.tallystick.examples.municipality.demo;
 
-import org.tallystick.codec.AccountCodec;
-import org.tallystick.contract.attachments.AttachmentRecords;
-import java.util.Comparator;
-import java.nio.file.Files;
 import java.io.IOException;
-import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerStores;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.model.NodeId;
-import java.nio.file.Path;
-import org.tallystick.storage.rocksdb.RocksDbStorage;
-import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
-import java.io.UncheckedIOException;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerStores;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.model.NodeId;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
  * The files of a takeover. The neighbour keeps the town's encrypted keys and its settings; blocks and dossiers come from the other
@@ -24,7 +24,14 @@ import java.io.UncheckedIOException;
  */
 record Takeover(Path directory) {
     private static final List<String> DEPOSITED = List.of(
-            "genesis.json", "node.p12", "account.p12", "service.p12", "sign-in.p12", "pin.p12", "passphrase", MadeUpNode.SETTINGS);
+            "genesis.json",
+            "node.p12",
+            "account.p12",
+            "service.p12",
+            "sign-in.p12",
+            "pin.p12",
+            "passphrase",
+            MadeUpNode.SETTINGS);
 
     /** Stands in the successor's directory until the governors have begun a new epoch. */
     private static final String AWAITS_EPOCH = "awaits-epoch";
@@ -59,7 +66,8 @@ record Takeover(Path directory) {
         member.operations().backup(backup).join();
         LedgerStores.restore(backup, RocksDbStorage.at(draft.resolve("store")), member.genesis());
         Files.delete(backup);
-        AttachmentRecords.Duties duties = member.query(new AttachmentRecords.DutiesOf(AccountCodec.idOf(town.key()))).join();
+        AttachmentRecords.Duties duties = member.query(new AttachmentRecords.DutiesOf(AccountCodec.idOf(town.key())))
+                .join();
         MadeUpNode.set(draft, Map.of("declare-loss", duties.store().lossCode()));
         Files.createFile(draft.resolve(AWAITS_EPOCH));
         Files.move(draft, successor(), StandardCopyOption.ATOMIC_MOVE);
@@ -81,7 +89,11 @@ record Takeover(Path directory) {
     private static void copyFiles(Path from, Path to) throws IOException {
         Files.createDirectories(to);
         for (String name : DEPOSITED) {
-            Files.copy(from.resolve(name), to.resolve(name), StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    from.resolve(name),
+                    to.resolve(name),
+                    StandardCopyOption.COPY_ATTRIBUTES,
+                    StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

@@ -1,23 +1,23 @@
 package org.tallystick.examples.municipality.demo;
 
 import java.io.BufferedReader;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardOpenOption;
-import java.io.UncheckedIOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,7 +31,10 @@ import picocli.CommandLine.Option;
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "Where the town is kept; by default in a new temporary directory.")
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Where the town is kept; by default in a new temporary directory.")
     private Path directory;
 
     /** The terminal's standard error; {@link System#err} becomes the log. */
@@ -80,13 +83,17 @@ public final class TownCommand implements Callable<Integer> {
         if (fault instanceof FileSystemException file) {
             return file.getFile() + " cannot be used" + (file.getReason() == null ? "" : ": " + file.getReason());
         }
-        boolean wraps = fault instanceof CompletionException || fault instanceof UncheckedIOException || fault.getMessage() == null;
-        return wraps && fault.getCause() != null ? sentenceOf(fault.getCause()) : Objects.requireNonNullElse(fault.getMessage(), fault.toString());
+        boolean wraps = fault instanceof CompletionException
+                || fault instanceof UncheckedIOException
+                || fault.getMessage() == null;
+        return wraps && fault.getCause() != null
+                ? sentenceOf(fault.getCause())
+                : Objects.requireNonNullElse(fault.getMessage(), fault.toString());
     }
 
     private int serve(MadeUpTown town) throws IOException, InterruptedException {
         Map<String, String> addresses = new LinkedHashMap<>();
-        try (StartReport report = new StartReport(System.out)) {
+        try (StartReport report = new StartReport()) {
             town.open(report);
             report.accept("Making up people, shops and schemes");
             addresses.put("Officer", town.uri() + "/app/#/office");
@@ -109,7 +116,7 @@ public final class TownCommand implements Callable<Integer> {
     }
 
     private void takeOver(MadeUpTown town) {
-        try (StartReport report = new StartReport(System.out)) {
+        try (StartReport report = new StartReport()) {
             report.accept("Starting a successor at the neighbour's");
             town.takeOver();
             System.out.println("The neighbour runs the service now, at the same addresses.");

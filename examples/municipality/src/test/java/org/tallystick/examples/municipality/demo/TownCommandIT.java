@@ -1,20 +1,21 @@
 package org.tallystick.examples.municipality.demo;
 
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import org.tallystick.node.cluster.ChildJvm;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.cluster.ChildJvm;
 
 /** The demonstration's command in a process of its own. */
 @Timeout(900)
@@ -46,7 +47,9 @@ class TownCommandIT {
     }
 
     private void awaitMoment(ChildJvm town, BooleanSupplier moment) throws IOException {
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2))
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(2))
                 .until(() -> moment.getAsBoolean() || !town.isAlive());
         assertThat(town.isAlive()).as("%s%n%s", printed, errors()).isTrue();
     }
@@ -56,7 +59,12 @@ class TownCommandIT {
     void aStartThatIsKilledAtAnyStepCanBeRepeatedAndSoCanATakeover() throws IOException {
         Path home = directory.resolve("town");
         List<BooleanSupplier> moments = new ArrayList<>();
-        for (String file : List.of("local-cluster.properties", "neighbour/node.p12", "municipality/service.p12", "auditor/store", "municipality/vault")) {
+        for (String file : List.of(
+                "local-cluster.properties",
+                "neighbour/node.p12",
+                "municipality/service.p12",
+                "auditor/store",
+                "municipality/vault")) {
             moments.add(() -> Files.exists(home.resolve(file)));
         }
         for (String step : List.of("mandates", "Making up")) {
@@ -70,7 +78,10 @@ class TownCommandIT {
 
         try (ChildJvm town = start(home)) {
             awaitMoment(town, () -> hasPrinted("Ctrl-C"));
-            town.process().outputWriter(StandardCharsets.UTF_8).append("takeover\n").flush();
+            town.process()
+                    .outputWriter(StandardCharsets.UTF_8)
+                    .append("takeover\n")
+                    .flush();
             awaitMoment(town, () -> Files.exists(home.resolve("municipality-at-neighbour")));
         }
         try (ChildJvm town = start(home)) {
