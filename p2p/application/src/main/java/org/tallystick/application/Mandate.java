@@ -34,6 +34,7 @@ public final class Mandate {
     private final List<Call<?>> rights = new ArrayList<>();
     private List<PublicKey> listedHolders;
     private int days = SEVEN_YEARS_IN_DAYS;
+    private int callOffHours;
 
     /**
      * Begins with the service's account, which is admitted, becomes clerk, and may read all dossiers.
@@ -50,6 +51,12 @@ public final class Mandate {
     /** Keeps each version for another time than seven years. */
     public Mandate keepFor(int termInDays) {
         days = termInDays;
+        return this;
+    }
+
+    /** Lets the erasure of a private dossier wait for some hours, in which it can be called off. By default it does not wait. */
+    public Mandate callOffWithin(int hours) {
+        callOffHours = hours;
         return this;
     }
 
@@ -112,7 +119,10 @@ public final class Mandate {
         for (Shelf shelf : Shelf.values()) {
             Deposit.DataClass dataClass = shelf.dataClass(organisation);
             calls.add(new SetClass(
-                    dataClass, shelf.isGuarded() ? DRAFT_DAYS : days, 0, shelf.isListed() ? listedHolders : holders));
+                    dataClass,
+                    shelf.isGuarded() ? DRAFT_DAYS : days,
+                    shelf.isListed() ? 0 : callOffHours,
+                    shelf.isListed() ? listedHolders : holders));
             calls.add(reading(dataClass, DossierContract.CLERK));
             if (shelf.isListed()) {
                 calls.add(reading(dataClass, DossierContract.INSPECTOR));

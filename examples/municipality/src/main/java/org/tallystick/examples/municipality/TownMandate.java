@@ -30,6 +30,9 @@ final class TownMandate {
     /** Seven years after the end of the last right. */
     private static final int RETENTION_DAYS = 9 * 366;
 
+    /** Long enough for a weekend. */
+    private static final int CALL_OFF_HOURS = 72;
+
     private TownMandate() {}
 
     /** The calls for the organisation whose settings these are. */
@@ -37,7 +40,9 @@ final class TownMandate {
         AccountId service = accountOf(values, Application.SERVICE);
         List<PublicKey> holders =
                 List.of(nodeOf(Application.ORGANISATION, values, ledger), nodeOf(SECOND_HOLDER.key(), values, ledger));
-        Mandate mandate = new Mandate(values.text(Application.ORGANISATION), service, holders).keepFor(RETENTION_DAYS);
+        Mandate mandate = new Mandate(values.text(Application.ORGANISATION), service, holders)
+                .keepFor(RETENTION_DAYS)
+                .callOffWithin(CALL_OFF_HOURS);
         AccountId signIn = accountOf(values, StaffSignIn.SIGNER);
         String audited = values.text(Application.AUDITS);
         if (!audited.isEmpty()) {

@@ -1,13 +1,18 @@
 package org.tallystick.examples.municipality.demo;
 
 import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Application;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.families.FamiliesPart.AddSampleHousehold;
-import org.tallystick.examples.municipality.families.FamiliesPart.SampleHousehold;
+import org.tallystick.examples.municipality.LetterKeys;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -23,12 +28,25 @@ public final class Residents {
 
     private Residents() {}
 
-    /** Two officers add a household, whose child gets the amount of each scheme's offer. */
+    /** Two officers add a household, whose child of 8 gets what each scheme offers at an income of 100%. */
     public static Resident household(MadeUpTown town, Scheme... schemes) {
-        Hash id = Secrets.random();
-        SampleHousehold added = town.carryOut(new AddSampleHousehold(id, List.of(schemes)));
-        return new Resident(
-                id, added.household(), PrintedCode.parse(added.letter()).orElseThrow());
+        String bsn = Desk.randomBsn();
+        MemberForm child =
+                new MemberForm(Optional.empty(), bsn, "Sam Jansen", town.today().minusYears(8), Optional.empty());
+        ParentForm parent = new ParentForm("J. Jansen", "", /* isOtherPerson= */ false);
+        FamilyForm form =
+                new FamilyForm("R" + bsn, "Dorpsstraat 1, 9999 AB Kerfstede", 100, List.of(parent), List.of(child));
+        Hash id = town.carryOut(new NewFamily(form, "NL91ABNA0417164300", List.of(schemes)))
+                .id();
+        return resident(town, id);
+    }
+
+    /** A household that exists, with the letter of its first parent. */
+    public static Resident resident(MadeUpTown town, Hash id) {
+        Household household = Desk.household(town, id);
+        LetterKeys letters = new LetterKeys(
+                Secrets.of(town.signer(Application.SERVICE), town.ledger().chainId())::derive);
+        return new Resident(id, household, letters.code(household.parents().get(0)));
     }
 
     /** Activates the parent's phone unless that is done, and returns its key for the child's right in a scheme. */

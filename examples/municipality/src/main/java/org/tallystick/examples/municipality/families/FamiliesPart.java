@@ -1,57 +1,114 @@
 package org.tallystick.examples.municipality.families;
 
-import java.util.List;
-import java.util.Optional;
 import org.tallystick.application.Application;
-import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Operation;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Orders.OrderKind;
-import org.tallystick.application.Orders.Step;
-import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.Address;
-import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.application.Operations;
+import org.tallystick.application.Orders.Content;
 import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.Household.Guardian;
-import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
+import org.tallystick.examples.municipality.families.FamilyOperations.CallOffErasure;
+import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
+import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.ErasureObstacles;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyHistory;
+import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
+import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight;
+import org.tallystick.examples.municipality.families.FamilyOperations.LiftBlock;
+import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
+import org.tallystick.examples.municipality.families.FamilyOperations.MoveMember;
+import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.ProveErasure;
+import org.tallystick.examples.municipality.families.FamilyOperations.ReversePayment;
+import org.tallystick.examples.municipality.families.FamilyOperations.RightHistory;
+import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
+import org.tallystick.examples.municipality.families.ListOperations.ImportList;
+import org.tallystick.examples.municipality.families.ListOperations.InspectList;
+import org.tallystick.examples.municipality.families.ListOperations.PreviewList;
+import org.tallystick.examples.municipality.families.ListOperations.PreviewUndo;
+import org.tallystick.examples.municipality.families.ListOperations.UndoList;
 import org.tallystick.model.Hash;
 
-/** What this package adds to the application. */
+/** The officer's work on people: lists, single families, their rights, and erasure. */
 public final class FamiliesPart {
-    /** Prepares a household with one parent, one child, and the child's right in some schemes. */
-    public record AddSampleHousehold(Hash id, List<Scheme> schemes) implements Operation.Write<SampleHousehold> {}
-
-    /** The household, the code of its letter, and its order. */
-    public record SampleHousehold(Household household, String letter, Draft order) {}
-
     private FamiliesPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
+    /** Registers its kinds of dossier and order and the receipts at both nodes, and the officers' operations at the town's. */
     public static void install(Town town, Application.Definition application) {
-        OrderKind kind = Town.orderKind("sample-household");
-        application.order(kind);
-        application.write(AddSampleHousehold.class, Town.OFFICERS, (wish, request) -> {
-            String number = wish.id().shortHex();
-            Member child = Member.of(number, "Sam Jansen", town.today().minusYears(8), Optional.empty());
-            for (Scheme scheme : wish.schemes()) {
-                child = child.in(scheme);
-            }
-            Guardian parent = town.letters().guardian("J. Jansen", Optional.empty());
-            Household household = new Household(
-                    number,
-                    new Address("Dorpsstraat", "1", "9999 AB", "Kerfstede"),
-                    Optional.of(BankAccount.of("J. Jansen", "NL91ABNA0417164300")),
-                    100,
-                    List.of(parent),
-                    List.of(child));
-            Step step = town.dossiers().adoption(request.draft(Edit.create(wish.id(), household)));
-            for (Scheme scheme : wish.schemes()) {
-                Quantity amount = town.schemes().get(scheme).offer().amount();
-                step = step.and(new Step(town.letters().issue(household, child, scheme, amount)));
-            }
-            return new SampleHousehold(household, town.letters().code(parent).text(), request.prepare(kind, step));
+        FamilyOrders orders = new FamilyOrders(town);
+        Erasures erasures = new Erasures(town);
+        application.keep(ErasedGrants.KIND);
+        orders.all().forEach(application::order);
+        application.read(ListErasures.class, Town.STAFF, (asked, request) -> erasures.list(asked.before()));
+        application.read(ProveErasure.class, Town.STAFF, (asked, request) -> erasures.prove(asked.number()));
+        if (!town.isOperator()) {
+            return;
+        }
+        installLists(town, orders, application);
+        installFamilies(town, orders, application);
+        application.read(
+                ErasureObstacles.class,
+                Town.OFFICERS,
+                (asked, request) -> erasures.obstacles(town.dossiers().get(asked.id(), Household.class)));
+        application.write(
+                EraseFamily.class,
+                Town.OFFICERS,
+                (wish, request) -> request.prepare(orders.erasing, erasures.steps(wish.id(), request)));
+        application.write(
+                CallOffErasure.class,
+                Town.OFFICERS,
+                (wish, request) -> request.prepare(orders.callingOff, erasures.callOff(wish.number())));
+    }
+
+    private static void installLists(Town town, FamilyOrders orders, Operations operations) {
+        operations.read(
+                InspectList.class,
+                Town.OFFICERS,
+                (asked, request) -> ListColumns.layout(ListColumns.sheetsOf(asked.file()), asked.sheet()));
+        operations.read(
+                PreviewList.class, Town.OFFICERS, (asked, request) -> new ListImport(town, asked.upload()).preview());
+        operations.write(ImportList.class, Town.OFFICERS, (wish, request) -> {
+            ListImport list = new ListImport(town, wish.upload());
+            return request.prepare(
+                    list.changesAccounts() ? orders.importingAccounts : orders.importing, list.steps(request));
         });
+        operations.read(
+                PreviewUndo.class,
+                Town.OFFICERS,
+                (asked, request) -> undo(town, orders, asked.order()).preview());
+        operations.write(
+                UndoList.class,
+                Town.OFFICERS,
+                (wish, request) -> request.prepare(
+                        orders.undoing, undo(town, orders, wish.order()).steps(request)));
+    }
+
+    private static ListUndo undo(Town town, FamilyOrders orders, Hash order) {
+        Content list = town.kit()
+                .orders()
+                .find(order)
+                .filter(found -> orders.isList(found.summary()))
+                .orElseThrow(() -> Operation.refusal("NotFound"));
+        Operation.require(list.summary().state().hasEnded(), "ListStillOpen");
+        return new ListUndo(town, list);
+    }
+
+    private static void installFamilies(Town town, FamilyOrders orders, Operations operations) {
+        FamilyViews views = new FamilyViews(town);
+        FamilyEdits families = new FamilyEdits(town, orders);
+        RightEdits rights = new RightEdits(town, orders);
+        operations.read(FindFamilies.class, Town.OFFICERS, (asked, request) -> views.find(asked.search()));
+        operations.read(ShowFamily.class, Town.OFFICERS, (asked, request) -> views.show(asked.id()));
+        operations.read(FamilyHistory.class, Town.OFFICERS, (asked, request) -> views.history(asked.id()));
+        operations.read(RightHistory.class, Town.OFFICERS, (asked, request) -> new RightLists(town).story(asked));
+        operations.write(NewFamily.class, Town.OFFICERS, families::create);
+        operations.write(EditFamily.class, Town.OFFICERS, families::edit);
+        operations.write(MoveMember.class, Town.OFFICERS, families::move);
+        operations.write(GrantRight.class, Town.OFFICERS, rights::grant);
+        operations.write(CorrectRight.class, Town.OFFICERS, rights::correct);
+        operations.act(BlockRights.class, Town.OFFICERS, rights::block);
+        operations.write(LiftBlock.class, Town.OFFICERS, rights::unblock);
+        operations.write(ReversePayment.class, Town.OFFICERS, rights::reverse);
     }
 }

@@ -22,6 +22,7 @@ import org.tallystick.examples.municipality.Offers.Describe;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.families.ErasedGrants;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
@@ -87,7 +88,9 @@ final class SchemeOrders {
         SchemeView view = town.schemes().get(wish.scheme());
         Operation.require(!view.hasEnded(), "SchemeEnded");
         Terms terms = SchemeTerms.extended(view.plan().terms(), wish.budget(), wish.last(), town.today());
-        return request.prepare(extending, Step.of(new SetScheme(wish.scheme(), terms)));
+        List<Step> steps = new ArrayList<>(ErasedGrants.extension(town, wish.scheme(), terms.until()));
+        steps.add(Step.of(new SetScheme(wish.scheme(), terms)));
+        return request.prepare(extending, steps);
     }
 
     private List<Note> notesOfNew(Content order) {

@@ -1,0 +1,96 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.KitOperations.ShowChange;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.lists.CellValues;
+import org.tallystick.contract.Blob;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
+import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyHistory;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyView;
+import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
+import org.tallystick.examples.municipality.families.FamilyOperations.RightView;
+import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.VersionView;
+import org.tallystick.examples.municipality.families.ListOperations.ImportList;
+import org.tallystick.examples.municipality.families.ListOperations.ListPreview;
+import org.tallystick.examples.municipality.families.ListOperations.PreviewList;
+import org.tallystick.examples.municipality.families.ListOperations.Upload;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Does over HTTP what the officer's screens for lists and families do. */
+public final class Desk {
+    private Desk() {}
+
+    /** A file with the suggested sheet and columns. */
+    public static Upload uploadOf(byte[] file, Scheme... schemes) {
+        return new Upload(Blob.of(Bytes.copyOf(file)), Optional.empty(), Optional.empty(), List.of(schemes));
+    }
+
+    /** What a list would do. */
+    public static ListPreview preview(MadeUpTown town, byte[] file, Scheme... schemes) {
+        return town.officer(0).call(new PreviewList(uploadOf(file, schemes)));
+    }
+
+    /** Two officers import what a list adds or changes, in as many orders as it needs. Returns their ids; none if it has no news. */
+    public static List<Hash> upload(MadeUpTown town, byte[] file, Scheme... schemes) {
+        List<Hash> orders = new ArrayList<>();
+        ListPreview preview;
+        do {
+            preview = preview(town, file, schemes);
+            if (preview.newFamilies() + preview.changedFamilies() > 0) {
+                orders.add(
+                        town.carryOut(new ImportList(uploadOf(file, schemes))).draftOrder());
+            }
+        } while (preview.postponed() > 0);
+        return orders;
+    }
+
+    /** The family that a search finds first, such as by its client number. */
+    public static FamilyView family(MadeUpTown town, String search) {
+        Hash id = town.officer(0).call(new FindFamilies(search)).get(0).id();
+        return town.officer(0).call(new ShowFamily(id));
+    }
+
+    /** A household with its salts, put together from the before and after of its versions. */
+    public static Household household(MadeUpTown town, Hash id) {
+        List<VersionView> versions = town.officer(0).call(new FamilyHistory(id));
+        ShownFields fields = new ShownFields();
+        for (int i = versions.size() - 1; i >= 0; i--) {
+            fields.apply(town.officer(0).call(new ShowChange(id, versions.get(i).number())));
+        }
+        return fields.household();
+    }
+
+    /** One of about eight million BSNs that begin with 9, and not with 99. */
+    public static String randomBsn() {
+        return Stream.generate(() -> Long.toString(
+                        900_000_000L + Math.floorMod(Secrets.random().word(0), 90_000_000L)))
+                .flatMap(digits -> CellValues.bsn(digits).stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** One officer blocks all rights of a family. */
+    public static void block(MadeUpTown town, Hash family) {
+        List<AccountId> rights = town.officer(0).call(new ShowFamily(family)).members().stream()
+                .flatMap(member -> member.rights().stream())
+                .map(RightView::id)
+                .toList();
+        town.officer(0).call(new BlockRights(rights));
+    }
+
+    /** Blocks a family's rights, and two officers order its erasure. That takes effect when the call-off period has passed. */
+    public static void erase(MadeUpTown town, Hash family) {
+        block(town, family);
+        town.carryOut(new EraseFamily(family));
+    }
+}

@@ -1,0 +1,29 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.requests.RequestsPart;
+import org.tallystick.model.Hash;
+
+/** The dossiers that other parts keep about a family, and that are erased with it. */
+public final class Annexes {
+    /**
+     * What one part keeps about a family.
+     *
+     * @param isOpen whether a request, question or complaint among them waits for the town
+     */
+    public record Annex(List<Hash> dossiers, boolean isOpen) {}
+
+    /** Each takes the id of a household. */
+    private static final List<BiFunction<Town, Hash, Annex>> ALL = List.of(
+            (town, id) -> new Annex(RequestsPart.ofHousehold(town, id), RequestsPart.hasOpen(town, id)),
+            (town, id) -> new Annex(HolderPart.ofHousehold(town, id), /* isOpen= */ false));
+
+    private Annexes() {}
+
+    static List<Annex> of(Town town, Hash household) {
+        return ALL.stream().map(part -> part.apply(town, household)).toList();
+    }
+}

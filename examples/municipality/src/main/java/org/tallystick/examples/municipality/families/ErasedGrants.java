@@ -1,0 +1,71 @@
+package org.tallystick.examples.municipality.families;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Index;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.Hash;
+
+/**
+ * What remains of an erased family until a scheme has ended, so that none of its members gets a second right in it.
+ *
+ * @param marks one keyed hash of scheme and BSN for each member who had a right. No right follows from it.
+ */
+public record ErasedGrants(Scheme scheme, List<Hash> marks) {
+    private static final Index<ErasedGrants> BY_MARK = Index.of(ErasedGrants.class, "mark", ErasedGrants::marks);
+    private static final Index<ErasedGrants> BY_SCHEME =
+            Index.of(ErasedGrants.class, "scheme", erased -> List.of(erased.scheme()));
+
+    /** Guarded, so that the service's key alone can neither add a mark nor take one away. */
+    static final Kind<ErasedGrants> KIND =
+            Kind.of(ErasedGrants.class).guarded().with(BY_MARK).with(BY_SCHEME);
+
+    /** Longer than an order can wait, so that the term never ends in the past. */
+    private static final Duration MARGIN = Duration.ofDays(30);
+
+    static ErasedGrants of(Town town, Scheme scheme, List<Member> members) {
+        return new ErasedGrants(
+                scheme,
+                members.stream().map(member -> mark(town, member.bsn(), scheme)).toList());
+    }
+
+    private static Hash mark(Town town, String bsn, Scheme scheme) {
+        return town.kit().secret("erased grant " + bsn + " " + scheme.name());
+    }
+
+    static boolean existIn(Town town, Scheme scheme) {
+        return !town.dossiers().lookup(BY_SCHEME, scheme, 0, 1).versions().isEmpty();
+    }
+
+    static boolean include(Town town, String bsn, Scheme scheme) {
+        return !town.dossiers().lookup(BY_MARK, mark(town, bsn, scheme)).isEmpty();
+    }
+
+    /** The call after which the holders erase a version by themselves, soon after its scheme's end. */
+    static Call<?> keepUntil(Version<ErasedGrants> version, Instant endOfScheme) {
+        return new KeepUntil(version.commitment(), endOfScheme.plus(MARGIN));
+    }
+
+    /** The steps that keep all marks of a scheme whose end moves. */
+    public static List<Step> extension(Town town, Scheme scheme, Instant endOfScheme) {
+        List<Step> steps = new ArrayList<>();
+        Optional<Long> next = Optional.of(0L);
+        while (next.isPresent()) {
+            Dossiers.Page<ErasedGrants> page = town.dossiers().lookup(BY_SCHEME, scheme, next.get(), Dossiers.MAX_PAGE);
+            page.versions().forEach(version -> steps.add(Step.of(keepUntil(version, endOfScheme))));
+            next = page.next();
+        }
+        return steps;
+    }
+}

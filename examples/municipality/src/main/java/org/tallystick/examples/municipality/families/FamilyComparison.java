@@ -1,0 +1,302 @@
+package org.tallystick.examples.municipality.families;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.families.Grants.Grant;
+import org.tallystick.examples.municipality.families.ListOperations.Aspect;
+import org.tallystick.examples.municipality.families.ListOperations.ListChange;
+import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.examples.municipality.families.Register.Entitled;
+
+/**
+ * The difference between the lines of one family and what the town has. It never drops or moves a member, never lowers a right, and
+ * never gives a known family another parent.
+ */
+final class FamilyComparison {
+    final List<Remark> remarks = new ArrayList<>();
+    final List<ListChange> changes = new ArrayList<>();
+    final List<Grant> grants = new ArrayList<>();
+    final Optional<Version<Household>> known;
+
+    private final Register register;
+    private final List<SchemeView> schemes;
+    private final LocalDate today;
+    private final List<ListedPerson> people;
+    private final ListedPerson first;
+    private Optional<Household> result = Optional.empty();
+    private int alreadyIssued;
+
+    FamilyComparison(Register register, List<SchemeView> schemes, LocalDate today, List<ListedPerson> people) {
+        this.register = register;
+        this.schemes = schemes;
+        this.today = today;
+        this.people = people;
+        this.first = people.get(0);
+        this.known = register.byClientNumber(first.clientNumber());
+        compare();
+    }
+
+    /** The household as it would be; empty if the list has nothing to do for it. */
+    Optional<Household> result() {
+        return result;
+    }
+
+    int alreadyIssued() {
+        return alreadyIssued;
+    }
+
+    /** A dossier that an undone list has left without members is as good as none. */
+    boolean isNew() {
+        return known.filter(version -> !version.value().members().isEmpty() || isSameHead(version.value()))
+                .isEmpty();
+    }
+
+    private void compare() {
+        if (known.filter(register::isBeingErased).isPresent()) {
+            people.forEach(person -> remarks.add(person.remark(Finding.BEING_ERASED, "")));
+            return;
+        }
+        if (!isNew() && !isSameFamily(known.orElseThrow().value())) {
+            String other = known.orElseThrow().value().name();
+            people.forEach(person -> remarks.add(person.remark(Finding.NUMBER_OF_ANOTHER, other)));
+            return;
+        }
+        Household household = isNew() ? founded() : updated(known.orElseThrow());
+        noteOtherParents(household);
+        for (ListedPerson person : people) {
+            household = merge(household, person);
+        }
+        boolean hasChanged = !isNew() && !household.equals(known.orElseThrow().value());
+        if (hasChanged || !grants.isEmpty()) {
+            result = Optional.of(household);
+        } else {
+            changes.clear(); // a new family gets a dossier only with a right
+        }
+    }
+
+    private boolean hasSameName(Household household) {
+        return household.parents().stream().anyMatch(parent -> PersonalDetails.isSame(parent.name(), first.parent()));
+    }
+
+    private boolean isSameHead(Household household) {
+        return hasSameName(household) && PersonalDetails.isSameDoor(household.address(), first.address());
+    }
+
+    /** Two of these three must agree: the parent's name, the address, and a member. A number alone proves nothing. */
+    private boolean isSameFamily(Household household) {
+        boolean sharesMember = people.stream()
+                .anyMatch(person -> HouseholdSteps.find(household, person.bsn())
+                        .filter(member -> resembles(member, person))
+                        .isPresent());
+        boolean hasSameDoor = PersonalDetails.isSameDoor(household.address(), first.address());
+        return Stream.of(sharesMember, hasSameDoor, hasSameName(household))
+                        .filter(agrees -> agrees)
+                        .count()
+                >= 2;
+    }
+
+    private static boolean resembles(Member member, ListedPerson person) {
+        return member.born().equals(person.born().date()) || PersonalDetails.isSame(member.name(), person.name());
+    }
+
+    private static boolean isSamePerson(Member member, ListedPerson person) {
+        return member.born().equals(person.born().date()) && PersonalDetails.isSame(member.name(), person.name());
+    }
+
+    private Optional<String> listedIban() {
+        return people.stream()
+                .map(ListedPerson::iban)
+                .filter(iban -> !iban.isEmpty())
+                .findFirst();
+    }
+
+    /** The second parent stands in a column for that, or has a line as an adult holder. */
+    private Household founded() {
+        Stream<String> others = people.stream()
+                .flatMap(person ->
+                        person.isAdultHolder() && person.secondParent().isEmpty()
+                                ? Stream.of(person.name())
+                                : person.secondParent().stream())
+                .filter(name -> !PersonalDetails.isSame(name, first.parent()));
+        List<Guardian> parents = Stream.concat(Stream.of(first.parent()), others.limit(1))
+                .map(register::guardian)
+                .toList();
+        String names = parents.stream().map(Guardian::name).collect(Collectors.joining(", "));
+        changes.add(first.change(names, Aspect.NEW_FAMILY, "", PersonalDetails.text(first.address())));
+        Optional<BankAccount> account = listedIban().map(iban -> BankAccount.of(first.parent(), iban));
+        return new Household(first.clientNumber(), first.address(), account, first.income(), parents, List.of());
+    }
+
+    private Household updated(Version<Household> version) {
+        Household old = version.value();
+        List<Guardian> parents = new ArrayList<>(old.parents());
+        if (!hasSameName(old)) {
+            Guardian head = parents.get(0);
+            parents.set(0, new Guardian(first.parent(), head.address(), head.salt(), head.letter()));
+        }
+        Household next = new Household(
+                old.clientNumber(),
+                first.address(),
+                account(version),
+                first.income(),
+                List.copyOf(parents),
+                old.members());
+        note(first, old.name(), Aspect.NAME, old.name(), next.name());
+        note(
+                first,
+                old.name(),
+                Aspect.ADDRESS,
+                PersonalDetails.text(old.address()),
+                PersonalDetails.text(next.address()));
+        note(first, old.name(), Aspect.IBAN, ibanOf(old), ibanOf(next));
+        note(first, old.name(), Aspect.INCOME, old.income(), next.income());
+        noteMissingChildren(old);
+        return next;
+    }
+
+    static String ibanOf(Household household) {
+        return household.account().map(BankAccount::iban).orElse("");
+    }
+
+    /** An old list must not bring back an account that has been replaced since. */
+    private Optional<BankAccount> account(Version<Household> version) {
+        Optional<BankAccount> present = version.value().account();
+        Optional<String> proposed = listedIban().filter(iban -> !iban.equals(ibanOf(version.value())));
+        if (proposed.isEmpty()) {
+            return present;
+        }
+        if (register.hadIban(version, proposed.get())) {
+            remarks.add(first.remark(Finding.OLD_IBAN, ""));
+            return present;
+        }
+        return Optional.of(present.map(account -> account.changedTo(first.parent(), proposed.get()))
+                .orElseGet(() -> BankAccount.of(first.parent(), proposed.get())));
+    }
+
+    private void note(ListedPerson person, String subject, Aspect aspect, Object before, Object after) {
+        if (!before.equals(after)) {
+            changes.add(person.change(subject, aspect, before, after));
+        }
+    }
+
+    private void noteMissingChildren(Household old) {
+        if (people.stream().allMatch(ListedPerson::isAdultHolder)) {
+            return;
+        }
+        old.members().stream()
+                .filter(member -> member.self().isEmpty())
+                .filter(member ->
+                        people.stream().noneMatch(person -> person.bsn().equals(member.bsn())))
+                .forEach(member -> remarks.add(first.remark(Finding.MISSING_CHILD, member.name())));
+    }
+
+    private void noteOtherParents(Household household) {
+        people.stream()
+                .filter(person -> !person.isAdultHolder())
+                .flatMap(person -> Stream.concat(Stream.of(person.parent()), person.secondParent().stream()))
+                .filter(name -> placeOf(household, name).isEmpty())
+                .distinct()
+                .forEach(name -> remarks.add(first.remark(Finding.OTHER_PARENT, name)));
+    }
+
+    private static Optional<Parent> placeOf(Household household, String name) {
+        return Stream.of(Parent.values())
+                .filter(parent -> household
+                        .guardian(parent)
+                        .filter(guardian -> PersonalDetails.isSame(guardian.name(), name))
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** A person who is not known yet is stored only with a right. */
+    private Household merge(Household household, ListedPerson person) {
+        Optional<Member> old = HouseholdSteps.find(household, person.bsn());
+        Optional<Parent> self = person.isAdultHolder() ? placeOf(household, person.name()) : Optional.empty();
+        Optional<Remark> objection = old.isPresent()
+                ? objectionToKnown(household, old.get(), person)
+                : objectionToNew(household, person, self);
+        if (objection.isPresent()) {
+            remarks.add(objection.get());
+            return household;
+        }
+        LocalDate born = person.born().date();
+        Member member = old.map(
+                        was -> new Member(was.bsn(), person.name(), born, was.self(), was.salt(), was.schemes()))
+                .orElseGet(() -> Member.of(person.bsn(), person.name(), born, self));
+        for (SchemeView view : schemes) {
+            member = grant(person, member, view) ? member.in(view.scheme()) : member;
+        }
+        if (old.isPresent()) {
+            note(person, old.get().name(), Aspect.NAME, old.get().name(), person.name());
+            note(person, old.get().name(), Aspect.BORN, old.get().born(), born);
+        } else if (member.schemes().isEmpty()) {
+            return household;
+        } else {
+            changes.add(person.change(person.name(), Aspect.NEW_MEMBER, "", born));
+        }
+        return HouseholdSteps.with(household, member);
+    }
+
+    /** A line may correct a name or a date of birth, but not both, and not into those of a sibling or twin. */
+    private static Optional<Remark> objectionToKnown(Household household, Member member, ListedPerson person) {
+        boolean isSibling =
+                household.members().stream().anyMatch(other -> !other.equals(member) && isSamePerson(other, person));
+        return isSibling || !resembles(member, person)
+                ? Optional.of(person.remark(Finding.BSN_OF_ANOTHER, member.name()))
+                : Optional.empty();
+    }
+
+    private Optional<Remark> objectionToNew(Household household, ListedPerson person, Optional<Parent> self) {
+        Optional<Version<Household>> other = register.byBsn(person.bsn());
+        if (other.isPresent()) {
+            return Optional.of(
+                    person.remark(Finding.OTHER_FAMILY, other.get().value().clientNumber()));
+        }
+        if (household.members().stream()
+                .anyMatch(member -> isSamePerson(member, person)
+                        || (self.isPresent() && member.self().equals(self)))) {
+            return Optional.of(person.remark(Finding.OTHER_BSN, ""));
+        }
+        if (person.isAdultHolder() && self.isEmpty()) {
+            return Optional.of(person.remark(Finding.OTHER_ADULT, ""));
+        }
+        return household.members().size() < PersonalDetails.MAX_MEMBERS
+                ? Optional.empty()
+                : Optional.of(person.remark(Finding.TOO_MANY_MEMBERS, PersonalDetails.MAX_MEMBERS));
+    }
+
+    /** Plans a right and answers true, or notes why there is none. */
+    private boolean grant(ListedPerson person, Member member, SchemeView view) {
+        Entitled entitled = register.entitled(member, view.scheme());
+        if (entitled == Entitled.ALREADY) {
+            alreadyIssued++;
+            return false;
+        }
+        Optional<Quantity> amount = Grants.offered(view, member.born(), person.income(), today);
+        if (entitled == Entitled.BEFORE_ERASURE) {
+            remarks.add(person.remark(Finding.HAD_RIGHT, view.offer().title()));
+            return false;
+        }
+        if (amount.isEmpty()) {
+            boolean isOfAge = Grants.offered(view, member.born(), 0, today).isPresent();
+            remarks.add(person.remark(
+                    isOfAge ? Finding.OUTSIDE_INCOME : Finding.OUTSIDE_AGE,
+                    view.offer().title()));
+            return false;
+        }
+        grants.add(new Grant(member.bsn(), view.scheme(), amount.get(), entitled == Entitled.UNDONE));
+        return true;
+    }
+}

@@ -1,0 +1,204 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.MoveMember;
+import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
+import org.tallystick.examples.municipality.families.Grants.Grant;
+import org.tallystick.examples.municipality.families.Register.Entitled;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Prepares the orders that found and change families, and that move their members. */
+record FamilyEdits(Town town, FamilyOrders orders) {
+    private FamilyForms forms() {
+        return new FamilyForms(town.letters()::guardian, town.today());
+    }
+
+    /** The current version; refuses the operation with {@code BeingErased} while an erasure waits. */
+    static Version<Household> changeable(Town town, Hash id) {
+        Version<Household> version = town.dossiers().get(id, Household.class);
+        Operation.require(!town.households().isBeingErased(version), "BeingErased");
+        return version;
+    }
+
+    PreparedFamily create(NewFamily wish, WriteRequest request) {
+        Household typed = forms().read(wish.family(), Optional.empty());
+        Household household = new Household(
+                typed.clientNumber(),
+                typed.address(),
+                account(typed.name(), wish.iban()),
+                typed.income(),
+                typed.parents(),
+                typed.members());
+        requireFree(household, Optional.empty());
+        Register register = new TownRegister(town);
+        List<Grant> grants = new ArrayList<>();
+        for (SchemeView view : Grants.running(town, wish.schemes())) {
+            for (Member member : household.members()) {
+                Optional<Quantity> amount = Grants.offered(view, member.born(), household.income(), town.today());
+                if (amount.isPresent()) {
+                    Operation.require(register.entitled(member, view.scheme()) == Entitled.NOT_YET, "HadRight");
+                    grants.add(new Grant(member.bsn(), view.scheme(), amount.get(), false));
+                    household = HouseholdSteps.with(household, member.in(view.scheme()));
+                }
+            }
+            Grants.requireRoom(view, grants);
+        }
+        Version<Household> draft = request.draft(Edit.create(household));
+        List<Step> steps = HouseholdSteps.of(town, draft, Grants.calls(town, household, grants));
+        return new PreparedFamily(draft.id(), request.prepare(orders.founding, steps));
+    }
+
+    private static Optional<BankAccount> account(String holder, String iban) {
+        if (iban.isBlank()) {
+            return Optional.empty();
+        }
+        Iban.check(iban).ifPresent(defect -> {
+            throw Operation.refusal(defect == Iban.Defect.MISTYPED ? "FamilyIbanMistyped" : "FamilyIbanOutsideSepa");
+        });
+        return Optional.of(BankAccount.of(holder, new Iban(iban).value()));
+    }
+
+    /** The kit would refuse these too, but could not name the other family. */
+    private void requireFree(Household household, Optional<Hash> own) {
+        Predicate<Version<Household>> isOther = found -> !own.equals(Optional.of(found.id()));
+        town.households()
+                .byClientNumber(household.clientNumber())
+                .filter(isOther)
+                .ifPresent(other -> {
+                    throw Operation.refusal(
+                            "ClientNumberTaken", "name", other.value().name());
+                });
+        for (Member member : household.members()) {
+            town.households().byBsn(member.bsn()).filter(isOther).ifPresent(other -> {
+                throw Operation.refusal(
+                        "BsnTaken",
+                        "name",
+                        member.name(),
+                        "clientNumber",
+                        other.value().clientNumber());
+            });
+        }
+    }
+
+    Draft edit(EditFamily wish, WriteRequest request) {
+        Version<Household> version = changeable(town, wish.id());
+        Operation.require(version.number() == wish.version(), "Overtaken");
+        Household before = version.value();
+        Household after = forms().read(wish.family(), Optional.of(before));
+        Operation.require(!after.equals(before), "NothingToDo");
+        requireFree(after, Optional.of(wish.id()));
+        List<Call<?>> ends = new ArrayList<>();
+        List<Call<?>> letters = new ArrayList<>();
+        for (Member was : before.members()) {
+            after.members().stream()
+                    .filter(member -> member.salt().equals(was.salt()))
+                    .forEach(member -> changeLetters(new Place(before, was), new Place(after, member), ends, letters));
+        }
+        Version<Household> draft = request.draft(version.revise(after));
+        List<Step> steps = new ArrayList<>(ends.isEmpty() ? List.of() : HouseholdSteps.of(town, version, ends));
+        steps.addAll(HouseholdSteps.of(town, draft, letters));
+        return request.prepare(orders.editing, steps);
+    }
+
+    /** A member in a household. */
+    private record Place(Household household, Member member) {
+        Optional<Guardian> opener(Parent parent) {
+            return HouseholdSteps.opener(household, member, parent);
+        }
+    }
+
+    /**
+     * Adds the calls that end the letters which no longer open a member's rights, and those that issue the new ones. Letters end for
+     * the rights of past years too, since any active phone key identifies a parent. So an order ends them before it adopts anything.
+     */
+    private void changeLetters(Place before, Place after, List<Call<?>> ends, List<Call<?>> letters) {
+        for (Parent parent : Parent.values()) {
+            Optional<Guardian> next = after.opener(parent);
+            if (next.map(Guardian::salt).equals(before.opener(parent).map(Guardian::salt))) {
+                continue;
+            }
+            issued(before.member()).forEach((id, right) -> {
+                if (town.kit().query(new LetterOf(id, parent)).isPresent()) {
+                    ends.add(new RevokeLetter(id, parent));
+                }
+                if (next.isPresent() && !town.schemes().get(right.scheme()).hasEnded()) {
+                    letters.add(new IssueLetter(id, parent, town.letters().accountFor(next.get(), id)));
+                }
+            });
+        }
+    }
+
+    private Map<AccountId, Right> issued(Member member) {
+        Map<AccountId, Right> rights = new LinkedHashMap<>();
+        member.rights().forEach(id -> town.kit().query(new RightOf(id)).ifPresent(right -> rights.put(id, right)));
+        return rights;
+    }
+
+    Draft move(MoveMember wish, WriteRequest request) {
+        Version<Household> from = changeable(town, wish.from());
+        Version<Household> to = PersonalDetails.clientNumber(wish.toClientNumber())
+                .flatMap(town.households()::byClientNumber)
+                .filter(found -> !found.id().equals(from.id()))
+                .map(found -> changeable(town, found.id()))
+                .orElseThrow(() -> Operation.refusal("NoOtherFamily"));
+        Member was = HouseholdSteps.member(from.value(), wish.bsn());
+        Member moved = new Member(was.bsn(), was.name(), was.born(), wish.self(), was.salt(), was.schemes());
+        Household left = from.value()
+                .withMembers(from.value().members().stream()
+                        .filter(other -> !other.equals(was))
+                        .toList());
+        Household joined = HouseholdSteps.with(to.value(), moved);
+        forms().requireSound(joined);
+
+        RightLists lists = new RightLists(town);
+        List<Call<?>> ends = new ArrayList<>();
+        List<Call<?>> letters = new ArrayList<>();
+        issued(was).forEach((id, right) -> {
+            // A bill is paid to the account of the family that has the right at that time.
+            Operation.require(!lists.isMoneyUnderWay(id, right), "MoneyUnderWay");
+            ends.addAll(lists.allPaperBlocks(id));
+        });
+        changeLetters(new Place(from.value(), was), new Place(joined, moved), ends, letters);
+
+        Dossiers dossiers = town.dossiers();
+        List<Version<Household>> drafts = request.draftAll(List.of(from.revise(left), to.revise(joined)));
+        List<Step> steps = new ArrayList<>();
+        if (!ends.isEmpty()) {
+            Call<?> unmoved = dossiers.whileCurrent(from);
+            steps.addAll(HouseholdSteps.chain(Step.of(unmoved, dossiers.whileCurrent(to)), unmoved, ends));
+        }
+        Step both = dossiers.adoption(drafts.get(0)).and(dossiers.adoption(drafts.get(1)));
+        steps.addAll(HouseholdSteps.chain(both, dossiers.whileCurrent(drafts.get(1)), letters));
+        return request.prepare(orders.moving, steps);
+    }
+}

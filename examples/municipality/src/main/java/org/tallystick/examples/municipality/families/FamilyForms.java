@@ -1,0 +1,108 @@
+package org.tallystick.examples.municipality.families;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.tallystick.application.Operation;
+import org.tallystick.application.lists.CellValues;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
+
+/**
+ * Makes households of what officers have typed. Each method refuses the operation with a reason that names the wrong field.
+ *
+ * @param newGuardian gives a parent a new letter
+ */
+record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, LocalDate today) {
+    private static final int MAX_INCOME = 999;
+    private static final int MIN_YEAR_OF_BIRTH = 1900;
+
+    /** The household after a form. It keeps the bank account, letters and rights of the one before. */
+    Household read(FamilyForm form, Optional<Household> before) {
+        String number = need(PersonalDetails.clientNumber(form.clientNumber()), "BadClientNumber");
+        Operation.require(form.income() >= 0 && form.income() <= MAX_INCOME, "BadIncome");
+        Operation.require(!form.parents().isEmpty(), "BadName");
+        List<Guardian> parents = new ArrayList<>();
+        for (ParentForm parent : form.parents()) {
+            Parent place = parents.isEmpty() ? Parent.FIRST : Parent.SECOND;
+            parents.add(guardian(parent, before.flatMap(old -> old.guardian(place))));
+        }
+        List<Member> members =
+                form.members().stream().map(member -> member(member, before)).toList();
+        Household next = new Household(
+                number,
+                address(form.address()),
+                before.flatMap(Household::account),
+                form.income(),
+                List.copyOf(parents),
+                members);
+        requireSound(next);
+        Operation.require(
+                next.rights().containsAll(before.map(Household::rights).orElse(List.of())), "MemberHasRights");
+        return next;
+    }
+
+    /** Refuses a household in which a person stands twice, or in which an adult has no place among the parents. */
+    void requireSound(Household household) {
+        List<Member> members = household.members();
+        Operation.require(
+                members.size() <= PersonalDetails.MAX_MEMBERS, "TooManyMembers", "max", PersonalDetails.MAX_MEMBERS);
+        Operation.require(
+                areDistinct(members.stream().map(Member::bsn))
+                        && areDistinct(members.stream().map(Member::salt))
+                        && areDistinct(
+                                members.stream().map(member -> PersonalDetails.folded(member.name()) + member.born())),
+                "MemberTwice");
+        List<Member> adults =
+                members.stream().filter(member -> member.self().isPresent()).toList();
+        Operation.require(
+                areDistinct(adults.stream().map(Member::self))
+                        && adults.stream()
+                                .allMatch(adult -> adult.self()
+                                        .flatMap(household::guardian)
+                                        .isPresent())
+                        && adults.stream().allMatch(adult -> PersonalDetails.isAdult(adult.born(), today)),
+                "BadAdult");
+    }
+
+    private static boolean areDistinct(Stream<?> values) {
+        return values.allMatch(new HashSet<>()::add);
+    }
+
+    private Guardian guardian(ParentForm form, Optional<Guardian> before) {
+        String name = need(PersonalDetails.name(form.name()), "BadName");
+        Optional<Address> address = form.address().isBlank() ? Optional.empty() : Optional.of(address(form.address()));
+        return before.filter(unused -> !form.isOtherPerson())
+                .map(old -> new Guardian(name, address, old.salt(), old.letter()))
+                .orElseGet(() -> newGuardian.apply(name, address));
+    }
+
+    private Member member(MemberForm form, Optional<Household> before) {
+        String bsn = need(CellValues.bsn(form.bsn()), "BadBsn");
+        String name = need(PersonalDetails.name(form.name()), "BadName");
+        Operation.require(
+                form.born().getYear() >= MIN_YEAR_OF_BIRTH && !form.born().isAfter(today), "BadBirthDate");
+        return form.knownAs()
+                .map(known -> HouseholdSteps.member(need(before, "NotFound"), known))
+                .map(old -> new Member(bsn, name, form.born(), form.self(), old.salt(), old.schemes()))
+                .orElseGet(() -> Member.of(bsn, name, form.born(), form.self()));
+    }
+
+    private static Address address(String typed) {
+        return need(PersonalDetails.address(typed), "IncompleteAddress");
+    }
+
+    private static <T> T need(Optional<T> value, String reason) {
+        return value.orElseThrow(() -> Operation.refusal(reason));
+    }
+}

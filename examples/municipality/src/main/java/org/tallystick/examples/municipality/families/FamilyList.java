@@ -1,0 +1,140 @@
+package org.tallystick.examples.municipality.families;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.tallystick.application.lists.CellValues.Assumption;
+import org.tallystick.application.lists.ColumnMapping;
+import org.tallystick.application.lists.ListSheet.Line;
+import org.tallystick.examples.municipality.families.ListOperations.Remark;
+
+/** The families of a list, judged without the dossiers. Where lines contradict one another, none of them counts. */
+final class FamilyList {
+    private final List<Remark> remarks = new ArrayList<>();
+    private final List<List<ListedPerson>> families = new ArrayList<>();
+
+    FamilyList(List<Line> lines, ColumnMapping mapping, LocalDate today) {
+        List<ListedPerson> people = new ArrayList<>();
+        lines.forEach(line -> read(line, key -> mapping.value(line, key), today).ifPresent(people::add));
+        List<ListedPerson> agreeing = keep(people, ListedPerson::clientNumber, this::withoutContradictions);
+        List<ListedPerson> distinct = keep(agreeing, ListedPerson::bsn, this::onePerBsn);
+        List<ListedPerson> sound = keep(distinct, FamilyList::identityAtDoor, this::onePerIdentity);
+        groups(sound, ListedPerson::clientNumber).forEach(this::addFamily);
+    }
+
+    /** The lines of each family, in the order of the list. */
+    List<List<ListedPerson>> families() {
+        return families;
+    }
+
+    List<Remark> remarks() {
+        return remarks;
+    }
+
+    private Optional<ListedPerson> read(Line line, UnaryOperator<String> cells, LocalDate today) {
+        Finding finding = Finding.HIDDEN_LINE;
+        try {
+            if (!line.hidden()) {
+                return Optional.of(ListedPerson.read(line.number(), cells, today));
+            }
+        } catch (ListedPerson.Unreadable e) {
+            finding = e.finding;
+        }
+        String child = cells.apply(ListColumns.CHILD);
+        String name = child.isEmpty() ? cells.apply(ListColumns.NAME) : child;
+        remarks.add(new Remark(line.number(), cut(cells.apply(ListColumns.NUMBER)), cut(name), finding, "", true));
+        return Optional.empty();
+    }
+
+    private static String cut(String cell) {
+        return cell.codePoints()
+                .limit(PersonalDetails.MAX_NAME)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
+    }
+
+    private static Collection<List<ListedPerson>> groups(
+            List<ListedPerson> people, Function<ListedPerson, String> key) {
+        return people.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /** What a rule leaves of each group of lines. */
+    private static List<ListedPerson> keep(
+            List<ListedPerson> people, Function<ListedPerson, String> key, UnaryOperator<List<ListedPerson>> rule) {
+        return groups(people, key).stream()
+                .flatMap(group -> (group.size() == 1 ? group : rule.apply(group)).stream())
+                .sorted(Comparator.comparing(ListedPerson::line))
+                .toList();
+    }
+
+    private static long kinds(List<ListedPerson> group, Function<ListedPerson, ?> value) {
+        return group.stream().map(value).distinct().count();
+    }
+
+    private List<ListedPerson> leaveOut(List<ListedPerson> group, Finding finding, Object detail) {
+        group.forEach(person -> remarks.add(person.remark(finding, detail)));
+        return List.of();
+    }
+
+    /** Two families under one client number differ in these. An IBAN may stand on only some lines. */
+    private List<ListedPerson> withoutContradictions(List<ListedPerson> family) {
+        ListedPerson first = family.get(0);
+        List<ListedPerson> withIban =
+                family.stream().filter(person -> !person.iban().isEmpty()).toList();
+        boolean agrees =
+                family.stream().allMatch(person -> PersonalDetails.isSameDoor(person.address(), first.address()))
+                        && kinds(family, ListedPerson::income) == 1
+                        && kinds(withIban, ListedPerson::iban) <= 1;
+        return agrees ? family : leaveOut(family, Finding.CONTRADICTION, "");
+    }
+
+    private List<ListedPerson> onePerBsn(List<ListedPerson> group) {
+        long persons = kinds(group, ListedPerson::identity);
+        if (persons > 1) {
+            return leaveOut(group, Finding.SHARED_BSN, persons);
+        }
+        if (kinds(group, ListedPerson::clientNumber) > 1) {
+            return leaveOut(group, Finding.TWO_FAMILIES, "");
+        }
+        leaveOut(
+                group.subList(1, group.size()),
+                Finding.DOUBLE_LINE,
+                group.get(0).line());
+        return group.subList(0, 1);
+    }
+
+    private static String identityAtDoor(ListedPerson person) {
+        return person.identity() + " " + person.address().postcode()
+                + PersonalDetails.folded(person.address().number());
+    }
+
+    private List<ListedPerson> onePerIdentity(List<ListedPerson> group) {
+        return leaveOut(group, Finding.TWO_BSNS, "");
+    }
+
+    private void addFamily(List<ListedPerson> family) {
+        if (family.size() > PersonalDetails.MAX_MEMBERS) {
+            leaveOut(family, Finding.TOO_MANY_MEMBERS, PersonalDetails.MAX_MEMBERS);
+            return;
+        }
+        ListedPerson first = family.get(0);
+        if (first.childCount()
+                > family.stream().filter(person -> !person.isAdultHolder()).count()) {
+            remarks.add(first.remark(Finding.FEWER_CHILDREN, first.childCount()));
+        }
+        family.stream()
+                .filter(person -> person.born().assumption() != Assumption.NONE)
+                .forEach(person -> remarks.add(
+                        person.remark(Finding.ASSUMED_DATE, person.born().date())));
+        families.add(family);
+    }
+}

@@ -1,0 +1,77 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.DossierContract.Adopt;
+import org.tallystick.application.DossierContract.Discard;
+import org.tallystick.application.DossierContract.NoDraft;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.examples.municipality.Town;
+
+/** The kinds of order about families. */
+final class FamilyOrders {
+    final OrderKind importing;
+
+    /** A kind of its own, since the auditor cannot read in the dossiers that accounts change. */
+    final OrderKind importingAccounts;
+
+    final OrderKind undoing;
+    final OrderKind founding;
+    final OrderKind editing;
+    final OrderKind moving;
+    final OrderKind granting;
+    final OrderKind correcting;
+    final OrderKind unblocking;
+    final OrderKind reversing;
+    final OrderKind erasing;
+    final OrderKind callingOff;
+
+    private final List<OrderKind> all = new ArrayList<>();
+
+    FamilyOrders(Town town) {
+        FamilyNotes notes = new FamilyNotes(town);
+        importing = kind("import-list", notes);
+        importingAccounts = kind("import-list-with-accounts", notes);
+        undoing = kind("undo-list", notes);
+        founding = kind("new-family", notes);
+        editing = kind("edit-family", notes);
+        moving = kind("move-member", notes);
+        granting = kind("grant-right", notes);
+        correcting = kind("correct-right", notes);
+        unblocking = kind("unblock-right", notes);
+        reversing = kind("reverse-payment", notes);
+        erasing = kind("erase-family", notes);
+        callingOff = kind("call-off-erasure", notes);
+    }
+
+    /** All kinds have the same notes, so that the name of an order can hide nothing. */
+    private OrderKind kind(String name, FamilyNotes notes) {
+        OrderKind kind = Town.orderKind(name).notes(notes::of).onEnded(FamilyOrders::discardDrafts);
+        all.add(kind);
+        return kind;
+    }
+
+    /** A draft that no order will adopt must not show as waiting, nor hold its BSNs. */
+    private static void discardDrafts(Content order, Clerk clerk) {
+        if (order.summary().done() < order.summary().steps()) {
+            Set<Adopt> adopted = Set.copyOf(order.carriedOut(Adopt.class));
+            List<Discard> discards = order.calls(Adopt.class).stream()
+                    .filter(call -> !adopted.contains(call))
+                    .map(call -> new Discard(call.version()))
+                    .toList();
+            clerk.callEach(discards, NoDraft.class);
+        }
+    }
+
+    List<OrderKind> all() {
+        return List.copyOf(all);
+    }
+
+    boolean isList(Summary order) {
+        return order.kind().equals(importing.name()) || order.kind().equals(importingAccounts.name());
+    }
+}

@@ -1,0 +1,126 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.DossierContract.StatusOf;
+import org.tallystick.application.DossierContract.VersionId;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.application.lists.CellValues;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Households;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.FamilyOperations.FamilyView;
+import org.tallystick.examples.municipality.families.FamilyOperations.FoundFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.MemberView;
+import org.tallystick.examples.municipality.families.FamilyOperations.ParentView;
+import org.tallystick.examples.municipality.families.FamilyOperations.RightView;
+import org.tallystick.examples.municipality.families.FamilyOperations.VersionView;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Finds families, and shows them to an officer. */
+record FamilyViews(Town town) {
+    private static final int MAX_FOUND = 50;
+    private static final int MAX_VERSIONS = 20;
+
+    List<FoundFamily> find(String search) {
+        Households households = town.households();
+        List<Version<Household>> found = new ArrayList<>();
+        PersonalDetails.clientNumber(search).flatMap(households::byClientNumber).ifPresent(found::add);
+        CellValues.bsn(search).flatMap(households::byBsn).ifPresent(found::add);
+        if (Iban.check(search).isEmpty()) {
+            found.addAll(town.dossiers()
+                    .lookup(Household.BY_IBAN, new Iban(search).value(), 0, MAX_FOUND)
+                    .versions());
+        }
+        if (found.isEmpty()) {
+            found.addAll(town.dossiers().search(Household.class, search, MAX_FOUND));
+        }
+        return found.stream()
+                .distinct()
+                .map(FamilyViews::found)
+                .sorted(Comparator.comparing(FoundFamily::name))
+                .toList();
+    }
+
+    private static FoundFamily found(Version<Household> version) {
+        Household household = version.value();
+        List<String> members = household.members().stream().map(Member::name).toList();
+        return new FoundFamily(version.id(), household.clientNumber(), household.name(), household.address(), members);
+    }
+
+    FamilyView show(Hash id) {
+        Version<Household> version = town.dossiers().get(id, Household.class);
+        Household household = version.value();
+        List<ParentView> parents = Stream.of(Parent.values())
+                .flatMap(parent -> household.guardian(parent).stream()
+                        .map(guardian -> new ParentView(parent, guardian.name(), guardian.address())))
+                .toList();
+        return new FamilyView(
+                id,
+                version.number(),
+                household.clientNumber(),
+                household.address(),
+                household.account().map(BankAccount::iban),
+                household.account().map(BankAccount::holder),
+                household.income(),
+                parents,
+                household.members().stream().map(this::view).toList(),
+                town.dossiers()
+                        .draftOf(id, Household.class)
+                        .filter(draft -> draft.number() > version.number())
+                        .isPresent(),
+                town.households().pendingErasure(version));
+    }
+
+    private MemberView view(Member member) {
+        List<RightView> rights = member.rights().stream()
+                .flatMap(id -> town.kit().query(new RightOf(id)).map(right -> view(id, right)).stream())
+                .toList();
+        return new MemberView(member.bsn(), member.name(), member.born(), member.self(), rights);
+    }
+
+    private RightView view(AccountId id, Right right) {
+        SchemeView scheme = town.schemes().get(right.scheme());
+        Rules rules = scheme.plan().terms().rules();
+        return new RightView(
+                id,
+                right.scheme(),
+                rules.quantity(right.budget().granted()),
+                rules.quantity(right.budget().left()),
+                rules.quantity(right.free()),
+                right.blocked(),
+                scheme.hasEnded());
+    }
+
+    List<VersionView> history(Hash id) {
+        return town.dossiers().history(id, Household.class).stream()
+                .limit(MAX_VERSIONS)
+                .map(version -> new VersionView(version.number(), version.at(), adoptedBy(town, version)))
+                .toList();
+    }
+
+    /** The order that made a version current. */
+    static Optional<Summary> adoptedBy(Town town, Version<?> version) {
+        VersionId id = new VersionId(new DossierId(town.kit().responsible(), version.id()), version.number());
+        return town.kit()
+                .query(new StatusOf(id))
+                .flatMap(status -> status.stored().adoptedBy())
+                .flatMap(town.kit().orders()::find)
+                .map(Content::summary);
+    }
+}

@@ -1,0 +1,79 @@
+package org.tallystick.examples.municipality.families;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.entitlement.RightRecords.Correct;
+import org.tallystick.contracts.entitlement.RightRecords.Ground;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.ListOperations.SchemeTotal;
+
+/** The rules by which a person gets a right, for lists and forms alike. */
+final class Grants {
+    /** A right to issue, or to raise from nothing if it was undone. */
+    record Grant(String bsn, Scheme scheme, Quantity amount, boolean isAgain) {}
+
+    private Grants() {}
+
+    /** What a scheme's offer gives. Ages count today, or on the first day of a scheme that has not begun. */
+    static Optional<Quantity> offered(SchemeView view, LocalDate born, int income, LocalDate today) {
+        return view.offer().grantFor(born, income, today.isBefore(view.first()) ? view.first() : today);
+    }
+
+    static long centsOf(SchemeView view, Quantity amount) {
+        return Math.multiplyExact(
+                amount.units().units(), view.plan().terms().rules().price().units());
+    }
+
+    /** The schemes, each once; refuses the operation with {@code SchemeEnded} if one has. */
+    static List<SchemeView> running(Town town, List<Scheme> schemes) {
+        List<SchemeView> views =
+                schemes.stream().distinct().map(town.schemes()::get).toList();
+        Operation.require(views.stream().noneMatch(SchemeView::hasEnded), "SchemeEnded");
+        return views;
+    }
+
+    static SchemeTotal total(SchemeView view, List<Grant> grants) {
+        List<Grant> own = grants.stream()
+                .filter(grant -> grant.scheme().equals(view.scheme()))
+                .toList();
+        long cents =
+                own.stream().mapToLong(grant -> centsOf(view, grant.amount())).sum();
+        return new SchemeTotal(
+                view.scheme(), own.size(), cents, view.plan().room().units());
+    }
+
+    /** Refuses the operation with {@code BudgetTooSmall} unless the grants fit. */
+    static void requireRoom(SchemeView view, List<Grant> grants) {
+        SchemeTotal total = total(view, grants);
+        Operation.require(
+                total.cents() <= total.room(),
+                "BudgetTooSmall",
+                "title",
+                view.offer().title(),
+                "room",
+                total.room());
+    }
+
+    /** The calls for the members of a household. */
+    static List<Call<?>> calls(Town town, Household household, List<Grant> grants) {
+        List<Call<?>> calls = new ArrayList<>();
+        for (Grant grant : grants) {
+            Member member = HouseholdSteps.member(household, grant.bsn());
+            if (grant.isAgain()) {
+                calls.add(new Correct(member.rightIn(grant.scheme()), grant.amount(), Ground.DECISION));
+            } else {
+                calls.addAll(town.letters().issue(household, member, grant.scheme(), grant.amount()));
+            }
+        }
+        return calls;
+    }
+}

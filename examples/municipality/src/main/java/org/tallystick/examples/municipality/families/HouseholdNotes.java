@@ -1,0 +1,115 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.model.AccountId;
+
+/** What the approver must know about the versions of households that an order adopts. */
+final class HouseholdNotes {
+    private static final int MAX_NAMED = 5;
+
+    private HouseholdNotes() {}
+
+    /** Each note counts its families, and names the first. */
+    static List<Note> of(List<Adoption<Household>> adoptions) {
+        List<Note> notes = new ArrayList<>();
+        add(
+                notes,
+                "families.accounts",
+                true,
+                adoptions,
+                changed((old, next) -> !old.account().equals(next.account())));
+        add(notes, "families.bsns", true, adoptions, changed(HouseholdNotes::changesBsn));
+        add(
+                notes,
+                "families.parents",
+                true,
+                adoptions,
+                changed((old, next) -> !letters(old).containsAll(letters(next))));
+        add(notes, "families.addresses", true, adoptions, changed(HouseholdNotes::changesAddress));
+        add(
+                notes,
+                "families.renamed",
+                false,
+                adoptions,
+                changed((old, next) -> !old.name().equals(next.name())));
+        add(
+                notes,
+                "families.new",
+                false,
+                adoptions,
+                adoption -> adoption.before().isEmpty());
+        Map<String, Long> byIban = adoptions.stream()
+                .flatMap(adoption -> adoption.after().value().account().stream())
+                .collect(Collectors.groupingBy(BankAccount::iban, Collectors.counting()));
+        add(
+                notes,
+                "families.sharedAccount",
+                true,
+                adoptions,
+                adoption -> byIban.getOrDefault(
+                                FamilyComparison.ibanOf(adoption.after().value()), 0L)
+                        > 1);
+        return notes;
+    }
+
+    private static Predicate<Adoption<Household>> changed(BiFunction<Household, Household, Boolean> differs) {
+        return adoption -> adoption.before()
+                .filter(before -> differs.apply(before.value(), adoption.after().value()))
+                .isPresent();
+    }
+
+    private static boolean changesBsn(Household old, Household next) {
+        return old.members().stream()
+                .anyMatch(was -> next.members().stream()
+                        .anyMatch(member -> member.salt().equals(was.salt())
+                                && !member.bsn().equals(was.bsn())));
+    }
+
+    private static boolean changesAddress(Household old, Household next) {
+        List<Address> before = addresses(old);
+        return addresses(next).stream()
+                .anyMatch(address -> before.stream().noneMatch(was -> PersonalDetails.isSameDoor(was, address)));
+    }
+
+    private static List<Address> addresses(Household household) {
+        return household.parents().stream()
+                .map(parent -> parent.address().orElse(household.address()))
+                .toList();
+    }
+
+    private static List<AccountId> letters(Household household) {
+        return household.parents().stream().map(Guardian::letter).toList();
+    }
+
+    private static void add(
+            List<Note> notes,
+            String key,
+            boolean isWarning,
+            List<Adoption<Household>> adoptions,
+            Predicate<Adoption<Household>> applies) {
+        List<String> names = adoptions.stream()
+                .filter(applies)
+                .map(adoption -> label(adoption.after().value()))
+                .toList();
+        if (!names.isEmpty()) {
+            String first = names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
+            Object[] values = {"count", names.size(), "names", names.size() > MAX_NAMED ? first + ", …" : first};
+            notes.add(isWarning ? Note.warning(key, values) : Note.of(key, values));
+        }
+    }
+
+    static String label(Household household) {
+        return household.name() + " (" + household.clientNumber() + ")";
+    }
+}

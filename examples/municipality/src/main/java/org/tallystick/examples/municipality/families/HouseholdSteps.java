@@ -1,0 +1,75 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Town;
+
+/** Builds the steps of orders about households. */
+final class HouseholdSteps {
+    /** With two events a call, this stays within what one transaction holds. */
+    private static final int CALLS_PER_STEP = 16;
+
+    private HouseholdSteps() {}
+
+    /** A member; refuses the operation with {@code NotFound} if the household has none with this BSN. */
+    static Member member(Household household, String bsn) {
+        return find(household, bsn).orElseThrow(() -> Operation.refusal("NotFound"));
+    }
+
+    static Optional<Member> find(Household household, String bsn) {
+        return household.members().stream()
+                .filter(member -> member.bsn().equals(bsn))
+                .findFirst();
+    }
+
+    /** The same household, in which a member replaces the one with its salt, or else comes last. */
+    static Household with(Household household, Member member) {
+        List<Member> members = new ArrayList<>(household.members());
+        members.replaceAll(old -> old.salt().equals(member.salt()) ? member : old);
+        if (!members.contains(member)) {
+            members.add(member);
+        }
+        return household.withMembers(List.copyOf(members));
+    }
+
+    /**
+     * Steps whose calls take effect only together with a version, so that no right is ever issued without its dossier.
+     *
+     * @param first makes the version current, or checks that it is
+     * @param guard checks that it is, for the calls that do not fit into the first step
+     */
+    static List<Step> chain(Step first, Call<?> guard, List<Call<?>> calls) {
+        List<Step> steps = new ArrayList<>();
+        int from = 0;
+        do {
+            int to = Math.min(calls.size(), from + CALLS_PER_STEP);
+            steps.add((from == 0 ? first : Step.of(guard)).and(new Step(calls.subList(from, to))));
+            from = to;
+        } while (from < calls.size());
+        return steps;
+    }
+
+    /** The same for a draft, which is adopted, or for the current version. */
+    static List<Step> of(Town town, Version<Household> version, List<Call<?>> calls) {
+        Call<?> guard = town.dossiers().whileCurrent(version);
+        boolean isDraft = version.stage() == Dossiers.Stage.DRAFT;
+        return chain(isDraft ? town.dossiers().adoption(version) : Step.of(guard), guard, calls);
+    }
+
+    /** The parent whose letter opens a member's rights in one of the two places. */
+    static Optional<Guardian> opener(Household household, Member member, Parent parent) {
+        return household
+                .guardian(parent)
+                .filter(unused -> household.parentsOf(member).contains(parent));
+    }
+}

@@ -1,0 +1,114 @@
+package org.tallystick.examples.municipality.families;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.Grants.Grant;
+import org.tallystick.examples.municipality.families.ListOperations.Aspect;
+import org.tallystick.examples.municipality.families.ListOperations.ListChange;
+import org.tallystick.examples.municipality.families.ListOperations.ListPreview;
+import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.examples.municipality.families.ListOperations.SchemeTotal;
+import org.tallystick.examples.municipality.families.ListOperations.Upload;
+
+/** Compares a whole list with the dossiers and the ledger, and prepares the order for what is missing. For one request. */
+final class ListImport {
+    /** Bounds the drafts that one request files, and what one approver has to judge. */
+    static final int MAX_FAMILIES_PER_ORDER = 2_500;
+
+    private final Town town;
+    private final List<SchemeView> schemes;
+    private final List<Remark> remarks;
+    private final List<FamilyComparison> work = new ArrayList<>();
+    private int postponed;
+    private int alreadyIssued;
+
+    ListImport(Town town, Upload upload) throws IOException {
+        this.town = town;
+        this.schemes = Grants.running(town, upload.schemes());
+        LocalDate today = town.today();
+        FamilyList list = ListColumns.read(upload, today);
+        this.remarks = new ArrayList<>(list.remarks());
+        Register register = new TownRegister(town);
+        for (List<ListedPerson> people : list.families()) {
+            if (work.size() == MAX_FAMILIES_PER_ORDER) {
+                postponed++;
+            } else {
+                add(new FamilyComparison(register, schemes, today, people));
+            }
+        }
+        remarks.sort(Comparator.comparing(Remark::line));
+    }
+
+    private void add(FamilyComparison family) {
+        remarks.addAll(family.remarks);
+        alreadyIssued += family.alreadyIssued();
+        if (family.result().isPresent()) {
+            work.add(family);
+        }
+    }
+
+    private List<Grant> grants() {
+        return work.stream().flatMap(family -> family.grants.stream()).toList();
+    }
+
+    private List<ListChange> changes() {
+        return work.stream().flatMap(family -> family.changes.stream()).toList();
+    }
+
+    ListPreview preview() {
+        int newFamilies = (int) work.stream().filter(FamilyComparison::isNew).count();
+        List<SchemeTotal> totals =
+                schemes.stream().map(view -> Grants.total(view, grants())).toList();
+        return new ListPreview(
+                newFamilies, work.size() - newFamilies, postponed, alreadyIssued, totals, changes(), remarks);
+    }
+
+    boolean changesAccounts() {
+        return changes().stream().anyMatch(change -> change.aspect() == Aspect.IBAN);
+    }
+
+    /** Files the drafts. Families are shuffled, or the blocks would show the order of the list. */
+    List<Step> steps(Clerk clerk) {
+        Operation.require(!work.isEmpty(), "NothingToDo");
+        schemes.forEach(view -> Grants.requireRoom(view, grants()));
+        List<FamilyComparison> shuffled = new ArrayList<>(work);
+        Collections.shuffle(shuffled, new SecureRandom());
+        Map<Boolean, List<FamilyComparison>> byChange = shuffled.stream()
+                .collect(
+                        Collectors.partitioningBy(family -> !family.result().equals(family.known.map(Version::value))));
+        List<FamilyComparison> changed = byChange.get(true);
+        List<Version<Household>> drafts = changed.isEmpty()
+                ? List.of()
+                : clerk.draftAll(changed.stream().map(ListImport::editOf).toList());
+        List<Step> steps = new ArrayList<>();
+        for (int i = 0; i < drafts.size(); i++) {
+            steps.addAll(stepsOf(drafts.get(i), changed.get(i)));
+        }
+        byChange.get(false).forEach(family -> steps.addAll(stepsOf(family.known.orElseThrow(), family)));
+        return steps;
+    }
+
+    private static Edit<Household> editOf(FamilyComparison family) {
+        Household next = family.result().orElseThrow();
+        return family.known.map(version -> version.revise(next)).orElseGet(() -> Edit.create(next));
+    }
+
+    private List<Step> stepsOf(Version<Household> version, FamilyComparison family) {
+        return HouseholdSteps.of(town, version, Grants.calls(town, version.value(), family.grants));
+    }
+}

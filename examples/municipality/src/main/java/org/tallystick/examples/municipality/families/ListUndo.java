@@ -1,0 +1,160 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.entitlement.RightRecords.Correct;
+import org.tallystick.contracts.entitlement.RightRecords.Ground;
+import org.tallystick.contracts.entitlement.RightRecords.Issue;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Households.Beneficiary;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.ListOperations.Hindrance;
+import org.tallystick.examples.municipality.families.ListOperations.Remnant;
+import org.tallystick.examples.municipality.families.ListOperations.UndoPreview;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+
+/**
+ * Works out how far a list's order can be undone. A right is lowered to what was spent, and its paper is blocked. A dossier that is
+ * still as the list left it gets its earlier details back, and loses the new members who have spent nothing. For one request.
+ */
+final class ListUndo {
+    private final Town town;
+    private final Map<AccountId, List<Call<?>>> lowerings = new LinkedHashMap<>();
+    private final Set<AccountId> empty = new HashSet<>();
+    private final List<Edit<Household>> edits = new ArrayList<>();
+    private final List<List<AccountId>> rightsOfEdits = new ArrayList<>();
+    private final List<Remnant> remnants = new ArrayList<>();
+    private long cents;
+
+    ListUndo(Town town, Content list) {
+        this.town = town;
+        list.carriedOut(Issue.class).forEach(call -> lower(call.right(), call.amount()));
+        list.carriedOut(Correct.class).forEach(call -> lower(call.right(), call.granted()));
+        list.adoptions(Household.class).forEach(this::setBack);
+    }
+
+    private void lower(AccountId id, Quantity listed) {
+        Right right = town.right(id);
+        SchemeView view = town.schemes().get(right.scheme());
+        long granted = right.budget().granted().units();
+        long left = Math.min(granted, right.budget().left().units());
+        if (granted == 0) {
+            empty.add(id);
+        } else if (view.hasEnded() || granted > Grants.centsOf(view, listed)) {
+            remain(id, view.hasEnded() ? Hindrance.ENDED : Hindrance.RAISED, granted);
+        } else {
+            if (left == granted) {
+                empty.add(id);
+            } else {
+                remain(id, Hindrance.SPENT, granted - left);
+            }
+            if (left > 0) {
+                List<Call<?>> calls = new ArrayList<>(new RightLists(town).paperBlocks(id, right));
+                calls.add(new Correct(
+                        id, view.plan().terms().rules().quantity(Amount.of(granted - left)), Ground.MISTAKE));
+                lowerings.put(id, calls);
+                cents += left;
+            }
+        }
+    }
+
+    private void remain(AccountId right, Hindrance hindrance, long staying) {
+        Optional<Beneficiary> owner = town.households().byRight(right);
+        remnants.add(new Remnant(
+                owner.map(found -> found.household().value().clientNumber()).orElse(""),
+                owner.map(found -> found.member().name()).orElse(""),
+                hindrance,
+                staying));
+    }
+
+    private void setBack(Adoption<Household> adoption) {
+        Version<Household> listed = adoption.after();
+        if (listed.stage() == Dossiers.Stage.DRAFT || listed.stage() == Dossiers.Stage.DISCARDED) {
+            return; // its step has failed, or never ran
+        }
+        Household now = listed.value();
+        if (listed.stage() == Dossiers.Stage.REPLACED || town.households().isBeingErased(listed)) {
+            Optional<Version<Household>> current = town.dossiers().find(listed.id(), Household.class);
+            if (!current.map(Version::value).equals(Optional.of(restored(adoption)))) {
+                remnants.add(new Remnant(now.clientNumber(), now.name(), Hindrance.CHANGED, 0));
+            }
+            return;
+        }
+        Household restored = restored(adoption);
+        if (!restored.equals(now)) {
+            edits.add(listed.revise(restored));
+            rightsOfEdits.add(now.rights().stream()
+                    .filter(right -> !restored.rights().contains(right))
+                    .toList());
+        }
+    }
+
+    /** A member who stays keeps all schemes, since the ledger keeps the right. */
+    private Household restored(Adoption<Household> adoption) {
+        Household listed = adoption.after().value();
+        Optional<Household> before = adoption.before().map(Version::value);
+        List<Member> members = new ArrayList<>();
+        for (Member member : listed.members()) {
+            Optional<Member> was = before.flatMap(old -> HouseholdSteps.find(old, member.bsn()));
+            if (was.isPresent()) {
+                Member old = was.get();
+                members.add(new Member(old.bsn(), old.name(), old.born(), old.self(), old.salt(), member.schemes()));
+            } else if (!empty.containsAll(member.rights())) {
+                members.add(member);
+            }
+        }
+        boolean hadOtherLetter = before.filter(old -> !old.parents()
+                        .get(0)
+                        .salt()
+                        .equals(listed.parents().get(0).salt()))
+                .isPresent();
+        return (hadOtherLetter ? listed : before.orElse(listed)).withMembers(List.copyOf(members));
+    }
+
+    UndoPreview preview() {
+        return new UndoPreview(lowerings.size(), cents, edits.size(), remnants);
+    }
+
+    /**
+     * A member leaves a dossier in the step that empties its rights, so a payment in between makes both fail. The calls of a
+     * family that needs more steps come first.
+     */
+    List<Step> steps(Clerk clerk) {
+        List<Version<Household>> drafts = edits.isEmpty() ? List.of() : clerk.draftAll(edits);
+        Map<AccountId, List<Call<?>>> rest = new LinkedHashMap<>(lowerings);
+        List<Step> adoptions = new ArrayList<>();
+        for (int i = 0; i < drafts.size(); i++) {
+            Step step = town.dossiers().adoption(drafts.get(i));
+            for (AccountId right : rightsOfEdits.get(i)) {
+                List<Call<?>> calls = rest.getOrDefault(right, List.of());
+                if (step.calls().size() + calls.size() <= Clerk.MAX_TOGETHER) {
+                    step = step.and(new Step(calls));
+                    rest.remove(right);
+                }
+            }
+            adoptions.add(step);
+        }
+        List<Step> steps = new ArrayList<>();
+        rest.values().forEach(calls -> calls.forEach(call -> steps.add(Step.of(call))));
+        steps.addAll(adoptions);
+        return steps;
+    }
+}

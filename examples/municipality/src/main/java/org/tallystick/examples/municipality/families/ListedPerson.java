@@ -1,0 +1,124 @@
+package org.tallystick.examples.municipality.families;
+
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.tallystick.application.bank.Iban;
+import org.tallystick.application.lists.CellValues;
+import org.tallystick.application.lists.CellValues.ListedDate;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.families.ListOperations.Aspect;
+import org.tallystick.examples.municipality.families.ListOperations.ListChange;
+import org.tallystick.examples.municipality.families.ListOperations.Remark;
+
+/**
+ * A line of a list whose values could all be read.
+ *
+ * @param parent the name in the parent's column
+ * @param iban empty if the list gives none
+ * @param name of the child, or of the adult
+ * @param isAdultHolder whether the line is about a parent, and not about a child
+ * @param childCount what the list says; 0 if nothing
+ */
+record ListedPerson(
+        int line,
+        String clientNumber,
+        String parent,
+        Optional<String> secondParent,
+        Address address,
+        String iban,
+        int income,
+        String name,
+        String bsn,
+        ListedDate born,
+        boolean isAdultHolder,
+        int childCount) {
+    /** Says why a line cannot be read. */
+    static final class Unreadable extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        final Finding finding;
+
+        Unreadable(Finding finding) {
+            super(finding.name(), null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+            this.finding = finding;
+        }
+    }
+
+    /** Reads a line, whose texts are given by the keys of {@link ListColumns}. */
+    static ListedPerson read(int line, UnaryOperator<String> cells, LocalDate today) throws Unreadable {
+        if (Stream.of(
+                        ListColumns.NUMBER,
+                        ListColumns.NAME,
+                        ListColumns.SECOND_PARENT,
+                        ListColumns.ADDRESS,
+                        ListColumns.CHILD)
+                .map(cells)
+                .anyMatch(CellValues::isDamaged)) {
+            throw new Unreadable(Finding.DAMAGED_CELL);
+        }
+        String number = need(PersonalDetails.clientNumber(cells.apply(ListColumns.NUMBER)), Finding.BAD_CLIENT_NUMBER);
+        String parent = need(PersonalDetails.name(cells.apply(ListColumns.NAME)), Finding.BAD_NAME);
+        Optional<String> second = optionalName(cells.apply(ListColumns.SECOND_PARENT));
+        Optional<String> child = optionalName(cells.apply(ListColumns.CHILD));
+        Optional<ListedDate> born = CellValues.date(cells.apply(ListColumns.BORN), today);
+        boolean isAdult =
+                born.filter(day -> PersonalDetails.isAdult(day.date(), today)).isPresent();
+        if (child.isEmpty() && !isAdult) {
+            throw new Unreadable(Finding.NO_CHILD);
+        }
+        String name = child.orElse(parent);
+        boolean isParent = PersonalDetails.isSame(name, parent)
+                || second.filter(other -> PersonalDetails.isSame(name, other)).isPresent();
+        String count = cells.apply(ListColumns.CHILD_COUNT);
+        return new ListedPerson(
+                line,
+                number,
+                parent,
+                second,
+                need(PersonalDetails.address(cells.apply(ListColumns.ADDRESS)), Finding.BAD_ADDRESS),
+                iban(cells.apply(ListColumns.IBAN)),
+                need(CellValues.percentage(cells.apply(ListColumns.INCOME)), Finding.BAD_INCOME)
+                        .setScale(0, RoundingMode.CEILING)
+                        .intValueExact(),
+                name,
+                need(CellValues.bsn(cells.apply(ListColumns.BSN)), Finding.BAD_BSN),
+                need(born, Finding.BAD_DATE),
+                isAdult && isParent,
+                count.matches("\\d{1,2}") ? Integer.parseInt(count) : 0);
+    }
+
+    private static Optional<String> optionalName(String cell) throws Unreadable {
+        return cell.matches("-?") ? Optional.empty() : Optional.of(need(PersonalDetails.name(cell), Finding.BAD_NAME));
+    }
+
+    private static String iban(String cell) throws Unreadable {
+        if (cell.isEmpty()) {
+            return "";
+        }
+        Optional<Iban.Defect> defect = Iban.check(cell);
+        if (defect.isPresent()) {
+            throw new Unreadable(defect.get() == Iban.Defect.MISTYPED ? Finding.BAD_IBAN : Finding.IBAN_OUTSIDE_SEPA);
+        }
+        return new Iban(cell).value();
+    }
+
+    private static <T> T need(Optional<T> value, Finding otherwise) throws Unreadable {
+        return value.orElseThrow(() -> new Unreadable(otherwise));
+    }
+
+    /** The same for two lines about one person. Twins differ in it. */
+    String identity() {
+        return PersonalDetails.folded(name) + " " + born.date();
+    }
+
+    Remark remark(Finding finding, Object detail) {
+        return new Remark(line, clientNumber, name, finding, detail.toString(), finding.leavesOut());
+    }
+
+    ListChange change(String subject, Aspect aspect, Object before, Object after) {
+        return new ListChange(line, clientNumber, subject, aspect, before.toString(), after.toString());
+    }
+}

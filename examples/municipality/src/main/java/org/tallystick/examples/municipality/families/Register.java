@@ -1,0 +1,37 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+
+/** What the town knows, as far as a list is compared with it. Methods may block. */
+interface Register {
+    /** Where a person stands in a scheme. */
+    enum Entitled {
+        /** The person has never had a right in it. */
+        NOT_YET,
+        /** The right was taken back in full as a mistake, so a list may grant it again. */
+        UNDONE,
+        /** The person has a right. */
+        ALREADY,
+        /** The person had one, and has been erased. */
+        BEFORE_ERASURE
+    }
+
+    Optional<Version<Household>> byClientNumber(String number);
+
+    Optional<Version<Household>> byBsn(String bsn);
+
+    /** Whether an earlier version of a household had this account. */
+    boolean hadIban(Version<Household> household, String iban);
+
+    boolean isBeingErased(Version<Household> household);
+
+    Entitled entitled(Member member, Scheme scheme);
+
+    /** A parent with a new letter. */
+    Guardian guardian(String name);
+}

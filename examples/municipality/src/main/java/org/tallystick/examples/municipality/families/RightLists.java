@@ -1,0 +1,133 @@
+package org.tallystick.examples.municipality.families;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.Sale;
+import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
+import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
+import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
+import org.tallystick.contracts.entitlement.RightRecords.Ground;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.SchemeRecords.Measure;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.examples.municipality.Households.Beneficiary;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.FamilyOperations.GrantView;
+import org.tallystick.examples.municipality.families.FamilyOperations.PaymentView;
+import org.tallystick.examples.municipality.families.FamilyOperations.RightHistory;
+import org.tallystick.examples.municipality.families.FamilyOperations.RightStory;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/** Reads from the projection what belongs to one right. Each query uses an index on the right. */
+record RightLists(Town town) {
+    private static final int PAGE = 50;
+
+    /** The newest first. */
+    List<GrantView> grantsOf(AccountId right) {
+        return town.kit()
+                .lists()
+                .select(
+                        "select block_time, granted_measure, granted_units, ground from ledger_entitlement_granted_events"
+                                + " where right_ = ? order by block_height desc limit " + PAGE,
+                        row -> new GrantView(
+                                row.getTimestamp(1).toInstant(),
+                                new Quantity(Measure.valueOf(row.getString(2)), Amount.of(row.getLong(3))),
+                                Ground.valueOf(row.getString(4))),
+                        right);
+    }
+
+    RightStory story(RightHistory asked) {
+        Operation.require(asked.skip() >= 0, "OutOfRange");
+        // Finding the family enters the reading in the journal.
+        Beneficiary owner = town.households().byRight(asked.right()).orElseThrow(() -> Operation.refusal("NotFound"));
+        Rules rules = town.schemes().get(owner.scheme()).plan().terms().rules();
+        List<PaymentId> ids = town.kit()
+                .lists()
+                .select(
+                        "select source, number from ledger_entitlement_payments where sale_right = ?"
+                                + " order by sale_at_ms desc, source, number limit " + (PAGE + 1) + " offset "
+                                + asked.skip(),
+                        row -> new PaymentId(new AccountId(Hash.fromHex(row.getString(1))), row.getLong(2)),
+                        asked.right());
+        List<PaymentView> payments =
+                ids.stream().limit(PAGE).map(id -> view(id, rules)).toList();
+        return new RightStory(grantsOf(asked.right()), payments, ids.size() > PAGE);
+    }
+
+    private PaymentView view(PaymentId id, Rules rules) {
+        Payment payment = town.kit().query(new PaymentOf(id)).orElseThrow();
+        Sale sale = payment.sale();
+        return new PaymentView(
+                id.source(),
+                Long.toString(id.number()),
+                sale.at(),
+                town.shop(sale.payee()).map(shop -> shop.value().name()).orElse(""),
+                sale.basis(),
+                payment.booking(),
+                rules.quantity(sale.amount()),
+                rules.quantity(payment.refunded()));
+    }
+
+    /** The calls that block the coupons and PIN cards which hold a part of a right. */
+    List<Call<?>> paperBlocks(AccountId id, Right right) {
+        return right.onPaper().isZero() ? List.of() : allPaperBlocks(id);
+    }
+
+    /** The same for all that are active, since an empty card can be topped up. */
+    List<Call<?>> allPaperBlocks(AccountId right) {
+        return town.kit()
+                .lists()
+                .select(
+                        "select account from ledger_entitlement_cards where right_ = ? and state = 'ACTIVE' and medium <> 'PHONE'",
+                        row -> new BlockCard(new AccountId(Hash.fromHex(row.getString(1)))),
+                        right);
+    }
+
+    /** Whether anything is reserved, or still has to reach the holder or the holder's bank account. */
+    boolean isMoneyUnderWay(AccountId id, Right right) {
+        Balance balance = town.kit().query(new BalanceOf(new Payee(right.scheme(), id)));
+        return !right.budget().reserved().isZero()
+                || !balance.owed().isZero()
+                || !balance.debt().isZero()
+                || exists("payouts where payee_account = ? and settlement = 'ORDERED'", id);
+    }
+
+    /** Whether a shop still owes the holder a refund. */
+    boolean awaitsRefund(AccountId right) {
+        return exists("payments where sale_right = ? and uncovered > 0", right);
+    }
+
+    private boolean exists(String rows, AccountId right) {
+        return !town.kit()
+                .lists()
+                .select("select 1 from ledger_entitlement_" + rows + " limit 1", row -> true, right)
+                .isEmpty();
+    }
+
+    /** The last time that a right got paper or a further letter, paid, or was paid out. */
+    Optional<Instant> lastUse(AccountId right) {
+        return Stream.of(
+                        "select max(block_time) from ledger_entitlement_put_on_paper_events where right_ = ?",
+                        "select max(block_time) from ledger_entitlement_letter_issued_events where right_ = ?",
+                        "select max(block_time) from ledger_entitlement_paid_out_events where id_payee_account = ?",
+                        "select max(sale_at) from ledger_entitlement_payments where sale_right = ? and booking <> 'CANCELLED'")
+                .flatMap(sql ->
+                        town.kit().lists().select(sql, row -> Optional.ofNullable(row.getTimestamp(1)), right).stream())
+                .flatMap(Optional::stream)
+                .map(Timestamp::toInstant)
+                .max(Comparator.naturalOrder());
+    }
+}

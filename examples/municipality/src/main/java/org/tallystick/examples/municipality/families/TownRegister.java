@@ -1,0 +1,71 @@
+package org.tallystick.examples.municipality.families;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contracts.entitlement.RightRecords.Ground;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Household.Member;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.families.Register.Entitled;
+import org.tallystick.model.AccountId;
+
+/** The {@link Register} of the dossiers and the ledger, for one request. */
+final class TownRegister implements Register {
+    private final Town town;
+    private final Map<Scheme, Boolean> hasErasedGrants = new HashMap<>();
+
+    TownRegister(Town town) {
+        this.town = town;
+    }
+
+    @Override
+    public Optional<Version<Household>> byClientNumber(String number) {
+        return town.households().byClientNumber(number);
+    }
+
+    @Override
+    public Optional<Version<Household>> byBsn(String bsn) {
+        return town.households().byBsn(bsn);
+    }
+
+    @Override
+    public boolean hadIban(Version<Household> household, String iban) {
+        return town.dossiers().history(household.id(), Household.class).stream()
+                .flatMap(version -> version.value().account().stream())
+                .anyMatch(account -> account.iban().equals(iban));
+    }
+
+    @Override
+    public boolean isBeingErased(Version<Household> household) {
+        return town.households().isBeingErased(household);
+    }
+
+    @Override
+    public Entitled entitled(Member member, Scheme scheme) {
+        AccountId id = member.rightIn(scheme);
+        Optional<Right> right =
+                member.schemes().contains(scheme) ? town.kit().query(new RightOf(id)) : Optional.empty();
+        if (right.isEmpty()) {
+            return wasErased(member.bsn(), scheme) ? Entitled.BEFORE_ERASURE : Entitled.NOT_YET;
+        }
+        boolean isUndone = right.get().budget().granted().isZero()
+                && new RightLists(town).grantsOf(id).get(0).ground() == Ground.MISTAKE;
+        return isUndone ? Entitled.UNDONE : Entitled.ALREADY;
+    }
+
+    private boolean wasErased(String bsn, Scheme scheme) {
+        return hasErasedGrants.computeIfAbsent(scheme, asked -> ErasedGrants.existIn(town, asked))
+                && ErasedGrants.include(town, bsn, scheme);
+    }
+
+    @Override
+    public Guardian guardian(String name) {
+        return town.letters().guardian(name, Optional.empty());
+    }
+}
