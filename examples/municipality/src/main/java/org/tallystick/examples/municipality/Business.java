@@ -1,6 +1,8 @@
 package org.tallystick.examples.municipality;
 
 import java.util.List;
+import java.util.Optional;
+import org.tallystick.model.AccountId;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
 
@@ -9,8 +11,9 @@ import org.tallystick.application.Dossiers.Kind;
  * order has adopted it.
  *
  * @param chamberNumber the eight digits of the chamber of commerce; branches of one firm share them
+ * @param successor the account under which the shop goes on after its code was lost; this one is then only paid what it has earned
  */
-public record Business(String name, Address address, String chamberNumber, BankAccount account, Trade trade) {
+public record Business(String name, Address address, String chamberNumber, BankAccount account, Trade trade, Optional<AccountId> successor) {
     /** Finds shops by their number at the chamber of commerce. */
     public static final Index<Business> BY_CHAMBER_NUMBER =
             Index.of(Business.class, "chamber-number", shop -> List.of(shop.chamberNumber()));
@@ -19,8 +22,8 @@ public record Business(String name, Address address, String chamberNumber, BankA
     public static final Index<Business> BY_IBAN =
             Index.of(Business.class, "iban", shop -> List.of(shop.account().iban()));
 
-    /** Finds shops by their trade. */
-    public static final Index<Business> BY_TRADE = Index.of(Business.class, "trade", shop -> List.of(shop.trade()));
+    /** Finds shops by their trade; none that has a successor. */
+    public static final Index<Business> BY_TRADE = Index.of(Business.class, "trade", shop -> shop.successor().isEmpty() ? List.of(shop.trade()) : List.of());
 
     static final Kind<Business> KIND = Kind.of(Business.class)
             .listed()
@@ -30,4 +33,14 @@ public record Business(String name, Address address, String chamberNumber, BankA
             .with(BY_TRADE)
             .searchedBy(shop ->
                     List.of(shop.name(), shop.chamberNumber(), shop.address().street()));
+
+    /** A shop without a successor. */
+    public Business(String name, Address address, String chamberNumber, BankAccount account, Trade trade) {
+        this(name, address, chamberNumber, account, trade, Optional.empty());
+    }
+
+    /** The same shop, which goes on under another account. */
+    public Business succeededBy(AccountId next) {
+        return new Business(name, address, chamberNumber, account, trade, Optional.of(next));
+    }
 }

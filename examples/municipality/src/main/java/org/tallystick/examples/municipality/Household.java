@@ -47,6 +47,10 @@ public record Household(
             "iban",
             household -> household.account().map(BankAccount::iban).stream().toList());
 
+    /** Finds households by the {@linkplain Address#house() house} in which they live. */
+    public static final Index<Household> BY_HOUSE = Index.of(
+            Household.class, "house", household -> List.of(household.address().house()));
+
     static final Index<Household> BY_RIGHT = Index.of(Household.class, "right", Household::rights);
 
     static final Index<Household> BY_LETTER = Index.of(
@@ -59,6 +63,7 @@ public record Household(
             .with(BY_CLIENT_NUMBER)
             .with(BY_BSN)
             .with(BY_IBAN)
+            .with(BY_HOUSE)
             .with(BY_RIGHT)
             .with(BY_LETTER)
             .searchedBy(Household::searchTerms);

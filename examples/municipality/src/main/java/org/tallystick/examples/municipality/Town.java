@@ -127,9 +127,9 @@ public final class Town {
         return dossiers().find(account.hash(), Business.class);
     }
 
-    /** Callers that are a {@link #shop}. */
+    /** Callers that are a {@link #shop} without a successor. */
     public Access shops() {
-        return Access.of(caller -> shop(caller).isPresent());
+        return Access.of(caller -> shop(caller).filter(shop -> shop.value().successor().isEmpty()).isPresent());
     }
 
     /** Callers that are an active key of a phone. */

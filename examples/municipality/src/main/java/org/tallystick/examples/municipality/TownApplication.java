@@ -22,6 +22,7 @@ import org.tallystick.examples.municipality.figures.FiguresPart;
 import org.tallystick.examples.municipality.holder.HolderPart;
 import org.tallystick.examples.municipality.letters.LettersPart;
 import org.tallystick.examples.municipality.paper.PaperPart;
+import org.tallystick.examples.municipality.paper.Pins;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.examples.municipality.schemes.SchemesPart;
@@ -77,7 +78,7 @@ public final class TownApplication extends Application {
 
     @Override
     protected List<Contract<?>> ownContracts() {
-        return List.of(new Entitlement(), new Offers());
+        return List.of(new Entitlement(), new Offers(), new Pins());
     }
 
     @Override

@@ -1,21 +1,122 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.PrintedCode;
 import org.tallystick.application.Secrets;
-import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contracts.entitlement.SchemeRecords.Join;
+import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.Address;
+import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.shops.ShopsPart.AddSampleShop;
+import org.tallystick.examples.municipality.shops.ShopOperations;
+import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ReinstateShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShowShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
-/** Makes up shops for tests. */
+
+/** Does over HTTP what the screens for shops do, and makes up shops for tests. */
 public final class Shopkeepers {
+    private static final int CHAMBER_NUMBERS = 90_000_000;
+    private static final int HOUSES = 90_000;
+    private static final int IBAN_MODULUS = 97;
+
+    /** The bank TEST and the country NL in digits, as ISO 13616 has them. */
+    private static final String IBAN_AS_NUMBER = "29142829%s232100";
+
     private Shopkeepers() {}
 
-    /** Two officers admit a new shop to some schemes. Returns its key. */
+    /** Details that follow from a name, so that shops of other names share none. */
+    public static ShopDetails details(String name, Trade trade) {
+        Hash seed = Sha256.hash(Bytes.utf8(name));
+        String house = Long.toString(1 + Math.floorMod(seed.word(0), HOUSES));
+        String number = Long.toString(10_000_000 + Math.floorMod(seed.word(1), CHAMBER_NUMBERS));
+        Address address = new Address("Markt", house, "9999 WK", "Kerfstede");
+        return new ShopDetails(name, address, number, name, iban("77" + number), trade);
+    }
+
+    /** The IBAN of ten digits at a bank that does not exist. */
+    public static String iban(String digits) {
+        int rest = new BigInteger(IBAN_AS_NUMBER.formatted(digits))
+                .mod(BigInteger.valueOf(IBAN_MODULUS))
+                .intValue();
+        return String.format(Locale.ROOT, "NL%02dTEST%s", IBAN_MODULUS + 1 - rest, digits);
+    }
+
+    /** A shop registers with its key. Returns its account. */
+    public static AccountId register(MadeUpTown town, Signer key, ShopDetails details) {
+        ApplicationClient shop = town.client(key);
+        shop.call(new RegisterShop(details, Optional.empty()));
+        return shop.account();
+    }
+
+    /** Two officers admit a shop that has registered, or admit it to further schemes. */
+    public static void admit(MadeUpTown town, AccountId shop, Scheme... schemes) {
+        town.carryOut(new AdmitShop(shop, List.of(schemes), Optional.empty()));
+    }
+
+    /** A new shop registers, and two officers admit it to some schemes. Returns its key. */
     public static PrivateKey admitted(MadeUpTown town, Trade trade, Scheme... schemes) {
-        PrivateKey key = town.key("shop " + Secrets.random());
-        town.carryOut(new AddSampleShop(AccountCodec.idOf(key.publicKey()), trade, List.of(schemes)));
+        return admitted(town, details("Winkel " + Secrets.random().shortHex(), trade), schemes);
+    }
+
+    /** The same with given details. */
+    public static PrivateKey admitted(MadeUpTown town, ShopDetails details, Scheme... schemes) {
+        PrivateKey key = PrintedCode.random(ShopOperations.CODE_KIND).key("");
+        admit(town, register(town, key, details), schemes);
         return key;
+    }
+
+    /** One officer suspends a shop. */
+    public static void suspend(MadeUpTown town, AccountId shop) {
+        town.officer(0).call(new SuspendShop(shop));
+    }
+
+    /** Two officers end a suspension. */
+    public static void reinstate(MadeUpTown town, AccountId shop) {
+        town.carryOut(new ReinstateShop(shop));
+    }
+
+    /** Two officers change a shop's details. */
+    public static void change(MadeUpTown town, AccountId shop, ShopDetails details) {
+        town.carryOut(new ChangeShop(shop, details));
+    }
+
+    /** The details that a shop has now. */
+    public static ShopDetails detailsOf(MadeUpTown town, AccountId account) {
+        Business shop = town.officer(0).call(new ShowShop(account)).shop().business();
+        return new ShopDetails(
+                shop.name(), shop.address(), shop.chamberNumber(), shop.account().holder(), shop.account().iban(), shop.trade());
+    }
+
+    /** A shop asks to take part in a scheme, or takes back its leaving. */
+    public static void join(MadeUpTown town, Signer shop, Scheme scheme) {
+        send(town, shop, new Join(scheme));
+    }
+
+    /** A shop leaves a scheme. */
+    public static void leave(MadeUpTown town, Signer shop, Scheme scheme) {
+        send(town, shop, new Leave(scheme));
+    }
+
+    private static void send(MadeUpTown town, Signer shop, Call<Void> wish) {
+        town.catchUp();
+        town.ledger().account(shop).call(wish).join().resultOrThrow();
+        town.catchUp();
     }
 }

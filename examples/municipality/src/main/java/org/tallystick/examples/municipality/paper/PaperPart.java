@@ -2,11 +2,46 @@ package org.tallystick.examples.municipality.paper;
 
 import org.tallystick.application.Application;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
+import org.tallystick.examples.municipality.paper.PaperOperations.ListPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.ListPinLetters;
+import org.tallystick.examples.municipality.paper.PaperOperations.MyPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.OwnPaper;
+import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
+import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
+import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
 
-/** What this package adds to the application. */
+
+/** Registers the {@link PaperOperations}. One person can block paper; making it takes two. */
 public final class PaperPart {
     private PaperPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
-    public static void install(Town town, Application.Definition application) {}
+    /** Registers its kinds of order at both nodes, and the operations that belong to this one. */
+    public static void install(Town town, Application.Definition application) {
+        PaperOrders orders = new PaperOrders(town);
+        PaperRegister register = new PaperRegister(town);
+        orders.kinds().forEach(application::order);
+        application.read(TracePaper.class, Town.STAFF, (asked, request) -> register.trace(asked));
+        if (!town.isOperator()) {
+            return;
+        }
+        PinDesk pins = new PinDesk(town);
+        application.write(IssueCoupons.class, Town.OFFICERS, orders::issueCoupons);
+        application.write(IssuePinCard.class, Town.OFFICERS, orders::issueCard);
+        application.write(TopUpCard.class, Town.OFFICERS, orders::topUp);
+        application.write(ReverseCoupon.class, Town.OFFICERS, orders::reverse);
+        application.act(BlockPaper.class, Town.OFFICERS.or(town.holders()), orders::block);
+        application.read(ListPaper.class, Town.OFFICERS, (asked, request) -> register.ofRights(asked.rights(), true));
+        application.read(MyPaper.class, town.holders(), (asked, request) -> town.holder(request).members().stream()
+                .map(member -> new OwnPaper(member.name(), register.ofRights(member.rights(), false)))
+                .filter(own -> !own.paper().isEmpty())
+                .toList());
+        application.read(ListPinLetters.class, Town.OFFICERS, (asked, request) -> pins.due(request));
+        application.write(PrintPinLetter.class, Town.OFFICERS, pins::print);
+        application.write(CheckPin.class, town.shops(), pins::check);
+    }
 }

@@ -1,46 +1,60 @@
 package org.tallystick.examples.municipality.shops;
 
-import java.util.List;
+import org.tallystick.application.Access;
 import org.tallystick.application.Application;
-import org.tallystick.application.Dossiers.Edit;
-import org.tallystick.application.Operation;
-import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.Orders.OrderKind;
-import org.tallystick.application.Orders.Step;
-import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
-import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.Address;
-import org.tallystick.examples.municipality.BankAccount;
-import org.tallystick.examples.municipality.Business;
+import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.Trade;
-import org.tallystick.model.AccountId;
+import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.DismissShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.EraseRegistration;
+import org.tallystick.examples.municipality.shops.ShopOperations.InviteShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ListPlaces;
+import org.tallystick.examples.municipality.shops.ShopOperations.ListShops;
+import org.tallystick.examples.municipality.shops.ShopOperations.ListWaitingShops;
+import org.tallystick.examples.municipality.shops.ShopOperations.MyShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ReinstateShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShopHistory;
+import org.tallystick.examples.municipality.shops.ShopOperations.ShowShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 
-/** What this package adds to the application. */
+
+/** Registers the {@link ShopOperations}. One officer can suspend a shop or turn it down; all else is an order. */
 public final class ShopsPart {
-    /** Prepares a shop's dossier and its admission to some schemes. */
-    public record AddSampleShop(AccountId shop, Trade trade, List<Scheme> schemes) implements Operation.Write<Draft> {}
+    /** No limit that all strangers share, since one of them could use it up. The handlers are cheap for an unknown key. */
+    private static final Access EVERY_KEY = Access.of(caller -> true);
 
     private ShopsPart() {}
 
     /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
     public static void install(Town town, Application.Definition application) {
-        OrderKind kind = Town.orderKind("sample-shop");
-        application.order(kind);
-        application.write(AddSampleShop.class, Town.OFFICERS, (wish, request) -> {
-            String name = "Winkel " + wish.shop().hash().shortHex();
-            Address address = new Address("Markt", "2", "9999 AA", "Kerfstede");
-            Business shop =
-                    new Business(name, address, "12345678", BankAccount.of(name, "NL91ABNA0417164300"), wish.trade());
-            Step step = town.dossiers()
-                    .adoption(request.draft(Edit.create(wish.shop().hash(), shop)))
-                    .and(new MembersContract.AdmitAccount(town.id().name(), wish.shop()));
-            for (Scheme scheme : wish.schemes()) {
-                step = step.and(
-                        new Admit(scheme, wish.shop(), List.of(wish.trade().product())));
-            }
-            return request.prepare(kind, step);
-        });
+        ShopOrders orders = new ShopOrders(town);
+        ShopViews views = new ShopViews(town, orders);
+        orders.kinds().forEach(application::order);
+        application.keep(Kind.of(ShopFindings.class).listed());
+        application.keep(Kind.of(Registrations.ShopInvitation.class).listed());
+        application.read(ListShops.class, Town.STAFF, (asked, request) -> views.list(asked));
+        application.read(ListWaitingShops.class, Town.STAFF, (asked, request) -> views.waiting());
+        application.read(ShowShop.class, Town.STAFF, (asked, request) -> views.file(asked.shop()));
+        application.read(ShopHistory.class, Town.STAFF.or(town.shops()), views::history);
+        if (!town.isOperator()) {
+            return;
+        }
+        Registrations registrations = new Registrations(town);
+        application.read(MyShop.class, EVERY_KEY, (asked, request) -> views.of(request.caller()));
+        application.read(ListPlaces.class, town.holders().or(Access.ANYONE), (asked, request) -> views.places());
+        application.act(RegisterShop.class, EVERY_KEY, registrations::register);
+        application.write(InviteShop.class, Town.OFFICERS, (wish, request) -> registrations.invite(request));
+        application.act(TurnDownShops.class, Town.OFFICERS, registrations::turnDown);
+        application.write(EraseRegistration.class, Town.OFFICERS, orders::erase);
+        application.write(AdmitShop.class, Town.OFFICERS, orders::admit);
+        application.write(DismissShop.class, Town.OFFICERS, orders::dismiss);
+        application.write(ReinstateShop.class, Town.OFFICERS, orders::reinstate);
+        application.write(ChangeShop.class, Town.OFFICERS, orders::change);
+        application.act(
+                SuspendShop.class, Town.OFFICERS, (wish, request) -> request.call(new Suspend(town.id(), wish.shop())));
     }
 }

@@ -1,0 +1,127 @@
+package org.tallystick.examples.municipality.demo;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.api.Ledger;
+import org.tallystick.application.ApplicationClient;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.application.Secrets;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.examples.municipality.Trade;
+import org.tallystick.examples.municipality.paper.PaperOperations;
+import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
+import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
+import org.tallystick.examples.municipality.paper.PaperOperations.IssuePinCard;
+import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+
+/** Does over HTTP what the screens for paper do, and signs with printed codes as a till does. */
+public final class PaperDesk {
+    /** A PIN card that works, and the order that issued it. */
+    public record PinCard(PrintedCode code, Hash order, String pin) {
+        /** The card's key in a scheme. */
+        public PrivateKey key(Scheme scheme) {
+            return code.key(scheme.name());
+        }
+
+        /** The same card with another PIN typed. */
+        public PinCard withPin(String typed) {
+            return new PinCard(code, order, typed);
+        }
+    }
+
+    private static final Duration PASS_TERM = Duration.ofMinutes(5);
+
+    private PaperDesk() {}
+
+    /** Two officers issue coupons of one value. Returns their codes. */
+    public static List<PrintedCode> coupons(MadeUpTown town, AccountId right, int count, Quantity value) {
+        List<PrintedCode> codes = couponCodes(count);
+        town.carryOut(couponsOf(town, right, codes, value));
+        return codes;
+    }
+
+    /** Codes that are no coupons yet. */
+    public static List<PrintedCode> couponCodes(int count) {
+        return Stream.generate(() -> PrintedCode.random(PaperOperations.COUPON_KIND))
+                .limit(count)
+                .toList();
+    }
+
+    /** What the preparer's browser sends for some codes. */
+    public static IssueCoupons couponsOf(MadeUpTown town, AccountId right, List<PrintedCode> codes, Quantity value) {
+        return new IssueCoupons(
+                codes.stream()
+                        .map(code -> possession(town, code.key(""), right, Medium.COUPON))
+                        .toList(),
+                value);
+    }
+
+    /** Two officers issue a card for one right, and the second prints its PIN letter. */
+    public static PinCard card(MadeUpTown town, AccountId right, Quantity value, Quantity daily) {
+        PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
+        return card(town, code, List.of(share(town, code, right, value, daily)));
+    }
+
+    /** The same for several rights of one person. */
+    public static PinCard card(MadeUpTown town, PrintedCode code, List<CardShare> shares) {
+        Hash order = town.carryOut(new IssuePinCard(shares)).draftOrder();
+        return new PinCard(code, order, town.officer(1).call(new PrintPinLetter(order)).pin());
+    }
+
+    /** What the preparer's browser sends for one right of a card. */
+    public static CardShare share(MadeUpTown town, PrintedCode code, AccountId right, Quantity value, Quantity daily) {
+        Scheme scheme = town.query(new RightOf(right)).orElseThrow().scheme();
+        return new CardShare(possession(town, code.key(scheme.name()), right, Medium.CARD), value, daily);
+    }
+
+    /** The sale that a shop books for a coupon. */
+    public static Pay couponSale(MadeUpTown town, PrintedCode coupon, AccountId shop, Trade trade, Quantity amount) {
+        Pass pass = new Pass(Mode.UP_TO, Optional.of(shop), trade.product(), amount, 0, town.now().plus(PASS_TERM));
+        return Pay.of(sign(town, pass, coupon.key("")));
+    }
+
+    /** A shop has a card's PIN checked. Returns the sale that it can then book. */
+    public static Pay cardSale(MadeUpTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
+        ApplicationClient till = town.client(shop);
+        Signed<Pass> pass = exactPass(town, card.key(scheme), till.account(), trade, amount);
+        Signed<PinCheck> check = till.call(new CheckPin(pass, card.pin()));
+        return new Pay(pass, Optional.of(check), trade.product(), amount, Optional.empty());
+    }
+
+    /** What a till signs with a key of a PIN card. */
+    public static Signed<Pass> exactPass(MadeUpTown town, Signer card, AccountId shop, Trade trade, Quantity amount) {
+        long number = Secrets.random().word(0) & Long.MAX_VALUE;
+        Instant end = town.now().plus(PASS_TERM);
+        return sign(town, new Pass(Mode.EXACT, Optional.of(shop), trade.product(), amount, number, end), card);
+    }
+
+    private static Signed<Possession> possession(MadeUpTown town, Signer key, AccountId right, Medium medium) {
+        Instant end = town.now().plus(PaperOperations.ORDER_TERM).plus(Duration.ofDays(1));
+        return sign(town, new Possession(right, medium, -1, end), key);
+    }
+
+    private static <S extends Statement> Signed<S> sign(MadeUpTown town, S statement, Signer key) {
+        Ledger ledger = town.ledger();
+        return ledger.state().codec(Pay.class).sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.examples.municipality.paper;
+
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.application.Request;
+import org.tallystick.application.Secrets;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.PaymentRecords.Mode;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
+import org.tallystick.contracts.entitlement.PaymentRecords.ScanOf;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
+import org.tallystick.contracts.entitlement.RightRecords.Pin;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Household.Guardian;
+import org.tallystick.examples.municipality.Households.Beneficiary;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
+import org.tallystick.examples.municipality.paper.PaperOperations.DuePinLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations.PinLetter;
+import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter;
+import org.tallystick.examples.municipality.paper.Pins.PinId;
+import org.tallystick.examples.municipality.paper.Pins.SendPin;
+import org.tallystick.examples.municipality.paper.Pins.TriesOf;
+import org.tallystick.examples.municipality.paper.Pins.TryPin;
+import org.tallystick.examples.municipality.paper.Pins.WrongTries;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+
+/** All that the PIN key does. A PIN follows from that key and the card's order, so none is stored. */
+record PinDesk(Town town) {
+    private static final int POSSIBLE_PINS = 10_000;
+
+    /** The contract takes no exact pass that lasts longer. */
+    private static final Duration PASS_TERM = Duration.ofMinutes(15);
+
+    /** The account of the PIN key. */
+    AccountId account() {
+        return AccountCodec.idOf(town.pinKey().publicKey());
+    }
+
+    List<DuePinLetter> due(Request request) {
+        String sql = """
+                select distinct order_ from ledger_entitlement_cards c where pin_key = ? and state = 'ACTIVE'
+                and not exists (select 1 from ledger_pins_tries t where t.town = ? and t.order_ = c.order_)""";
+        return town.kit().lists().select(sql, row -> Hash.fromHex(row.getString(1)), account(), town.id().name()).stream()
+                .flatMap(order -> town.kit().orders().find(order).stream())
+                .map(Content::summary)
+                .map(order -> new DuePinLetter(
+                        order.order(),
+                        order.preparer().orElseThrow().staff().name(),
+                        order.approver().orElseThrow().at(),
+                        !isPreparer(order, request)))
+                .sorted(Comparator.comparing(DuePinLetter::at))
+                .toList();
+    }
+
+    PinLetter print(PrintPinLetter wish, WriteRequest request) {
+        Content order = town.kit().orders().find(wish.order()).orElseThrow(() -> Operation.refusal("NotFound"));
+        Card card = order.carriedOut(IssueCard.class).stream()
+                .flatMap(call -> town.kit().query(new CardOf(call.key().signer())).stream())
+                .filter(Card::isActive)
+                .findFirst()
+                .orElseThrow(() -> Operation.refusal("NoWorkingCard"));
+        Operation.require(!isPreparer(order.summary(), request), "SawTheCode");
+        Beneficiary whose = town.households().byRight(card.right()).orElseThrow(() -> Operation.refusal("NoRight"));
+        Household household = whose.household().value();
+        Guardian parent =
+                household.guardian(household.parentsOf(whose.member()).get(0)).orElseThrow();
+        PinLetter letter = new PinLetter(
+                parent.name(), parent.address().orElse(household.address()), whose.member().name(), pinOf(wish.order()));
+        request.call(new SendPin(new PinId(town.id().name(), wish.order())));
+        return letter;
+    }
+
+    /** By person, so that a second browser does not help. */
+    private static boolean isPreparer(Summary order, Request request) {
+        return order.preparer()
+                .orElseThrow()
+                .staff()
+                .person()
+                .equals(request.staff().orElseThrow().person());
+    }
+
+    /** Right and wrong tries take the same way until the ledger has counted them. */
+    Signed<PinCheck> check(CheckPin wish, WriteRequest request) {
+        Card card = cardOf(wish.pass(), request.caller());
+        Operation.require(wish.pin().matches("\\d{4}"), "BadPin");
+        PinId id = new PinId(town.id().name(), card.order());
+        WrongTries before = town.kit().query(new TriesOf(id)).orElseThrow(() -> Operation.refusal("PinNotSent"));
+        Operation.require(before.left() > 0, "PinLocked");
+        boolean isRight = MessageDigest.isEqual(
+                Bytes.utf8(pinOf(card.order())).toArray(), Bytes.utf8(wish.pin()).toArray());
+        int left = request.call(new TryPin(id, request.caller(), isRight)).left();
+        Operation.require(left > 0, "PinLocked");
+        Operation.require(isRight, "WrongPin", "triesLeft", left);
+
+        Pass pass = wish.pass().statement();
+        Quantity most = mostToday(card);
+        Operation.require(
+                pass.amount().units().compareTo(most.units()) <= 0,
+                "CardHasLess", "measure", most.measure().name(), "units", most.units().units());
+        PinCheck check = new PinCheck(wish.pass().signer(), pass, Secrets.random().word(0) & Long.MAX_VALUE);
+        return codec().sign(town.kit().ledger().chainId(), check, account(), town.pinKey());
+    }
+
+    /** Only a shop that holds the card can use up its tries; the accounts of cards are no secret. */
+    private Card cardOf(Signed<Pass> signed, AccountId shop) {
+        Pass pass = signed.statement();
+        Instant now = town.kit().now();
+        boolean isForNow =
+                pass.validUntil().isAfter(now) && !pass.validUntil().isAfter(now.plus(PASS_TERM));
+        Operation.require(
+                pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "WrongPass");
+        byte[] message = codec().message(town.kit().ledger().chainId(), pass, signed.signer()).toArray();
+        Operation.require(
+                signed.signatures().stream()
+                        .filter(signature -> AccountCodec.idOf(signature.key()).equals(signed.signer()))
+                        .limit(1)
+                        .anyMatch(signature -> SignatureProvider.PORTABLE
+                                .verifier()
+                                .verify(signature.key(), message, signature.signature())),
+                "WrongSignature");
+        town.kit().query(new ScanOf(signed.signer(), shop, now)); // reverts unless the card can pay here
+        return town.kit()
+                .query(new CardOf(signed.signer()))
+                .filter(card -> card.pin().map(Pin::key).equals(Optional.of(account())))
+                .orElseThrow(() -> Operation.refusal("NoWorkingCard"));
+    }
+
+    private Quantity mostToday(Card card) {
+        Pin pin = card.pin().orElseThrow();
+        Amount today = pin.daily().minus(pin.spentOn(town.today()));
+        Rules rules = town.schemes().get(town.right(card.right()).scheme()).plan().terms().rules();
+        return rules.quantity(today.compareTo(card.holds()) < 0 ? today : card.holds());
+    }
+
+    private String pinOf(Hash order) {
+        Hash secret = Secrets.of(town.pinKey(), town.kit().ledger().chainId()).derive("pin " + order.toHex());
+        return String.format(Locale.ROOT, "%04d", Math.floorMod(secret.word(0), POSSIBLE_PINS));
+    }
+
+    private ContractCodec codec() {
+        return town.kit().ledger().state().codec(Pay.class);
+    }
+}

@@ -1,0 +1,77 @@
+package org.tallystick.examples.municipality.shops;
+
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+
+/** Judges whether a reader could take one name for another. It errs towards a warning. */
+final class LookAlikes {
+    /** Cyrillic and Greek letters, digits and signs; below each stands the Latin letter that it resembles. */
+    private static final String DISGUISES = "АВЕЅІЈКМНОРСТУХавеѕіјкмнорстухԁԛԝһпΑΒΕΖΗΙΚΜΝΟΡΤΥΧαικνορτυχıłøđ01345|$@";
+
+    private static final String ORIGINALS = "abesijkmhopctyxabesijkmhopctyxdqwhnabezhikmnoptyxaikvoptuxilodoleaslsa";
+
+    private static final Set<String> LEGAL_FORMS = Set.of("bv", "nv", "vof", "stichting");
+
+    /** Shorter names must be equal; longer ones may differ in one letter, and in one more for each twelve. */
+    private static final int SHORT_NAME = 6;
+
+    private static final int LETTERS_PER_SLIP = 12;
+
+    /** A name of this length counts as alike where it stands within another. */
+    private static final int TELLING_NAME = 10;
+
+    private LookAlikes() {}
+
+    static boolean areAlike(String one, String other) {
+        List<String> words = wordsOf(one);
+        List<String> otherWords = wordsOf(other);
+        String letters = String.join("", words);
+        String otherLetters = String.join("", otherWords);
+        int shortest = Math.min(letters.length(), otherLetters.length());
+        int slips = shortest < SHORT_NAME ? 0 : 1 + shortest / LETTERS_PER_SLIP;
+        return Set.copyOf(words).equals(Set.copyOf(otherWords))
+                || distance(letters, otherLetters) <= slips
+                || (shortest >= TELLING_NAME && (letters.contains(otherLetters) || otherLetters.contains(letters)));
+    }
+
+    /** Whether a name has letters beyond the usual Latin ones, which may resemble those in ways that this class does not know. */
+    static boolean hasUnusualLetters(String name) {
+        return withoutAccents(name).codePoints().anyMatch(point -> Character.isLetter(point) && point > 'ſ');
+    }
+
+    private static List<String> wordsOf(String name) {
+        StringBuilder plain = new StringBuilder();
+        withoutAccents(name).replace(".", "").codePoints().forEach(point -> {
+            int disguise = DISGUISES.indexOf(point);
+            plain.appendCodePoint(disguise < 0 ? Character.toLowerCase(point) : ORIGINALS.charAt(disguise));
+        });
+        return Pattern.compile("[^\\p{L}\\p{N}]+")
+                .splitAsStream(plain)
+                .filter(word -> !word.isEmpty() && !LEGAL_FORMS.contains(word))
+                .map(word -> word.replace("rn", "m").replace("vv", "w").replace('i', 'l'))
+                .toList();
+    }
+
+    private static String withoutAccents(String name) {
+        return Normalizer.normalize(name, Normalizer.Form.NFKD).replaceAll("[\\p{M}\\p{Cf}]", "");
+    }
+
+    /** Levenshtein's: the letters to add, drop or replace. */
+    private static int distance(String one, String other) {
+        int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+        for (int i = 0; i < one.length(); i++) {
+            int[] next = new int[row.length];
+            next[0] = i + 1;
+            for (int j = 0; j < other.length(); j++) {
+                int replaced = row[j] + (one.charAt(i) == other.charAt(j) ? 0 : 1);
+                next[j + 1] = Math.min(replaced, Math.min(row[j + 1], next[j]) + 1);
+            }
+            row = next;
+        }
+        return row[other.length()];
+    }
+}

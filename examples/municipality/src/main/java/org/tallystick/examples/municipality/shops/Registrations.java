@@ -1,0 +1,99 @@
+package org.tallystick.examples.municipality.shops;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.PrintedCode;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+
+/**
+ * Lets shops register. Strangers can fill the waiting list and no more, and an invitation gets a shop past a full one. A
+ * registration never changes, so the approver sees what the preparer has seen.
+ */
+final class Registrations {
+    /** The dossier of an invitation. Its id follows from the code. */
+    record ShopInvitation(Optional<AccountId> usedBy) {}
+
+    private static final char INVITATION_KIND = 'N';
+    private static final Duration INVITATION_TERM = Duration.ofDays(14);
+
+    private final Town town;
+
+    /** One stranger at a time counts the list and joins it. The others try again, and hold no thread meanwhile. */
+    private final Semaphore openDoor = new Semaphore(1);
+
+    Registrations(Town town) {
+        this.town = town;
+    }
+
+    void register(RegisterShop wish, WriteRequest request) {
+        Edit<Business> registration = Edit.create(request.caller().hash(), ShopForm.first(wish.details()));
+        if (wish.invitation().isPresent()) {
+            Version<ShopInvitation> invitation = unused(wish.invitation().get());
+            requireNew(request.caller());
+            request.file(invitation.revise(new ShopInvitation(Optional.of(request.caller()))));
+            request.draft(registration);
+            return;
+        }
+        if (!openDoor.tryAcquire()) {
+            throw new LedgerBusyException("another shop is registering; try again");
+        }
+        try {
+            requireNew(request.caller());
+            Operation.require(
+                    ShopRegister.registrations(town).size() < ShopOperations.MAX_WAITING, "RegistrationsFull");
+            request.draft(registration);
+        } finally {
+            openDoor.release();
+        }
+    }
+
+    private void requireNew(AccountId caller) {
+        Operation.require(
+                town.shop(caller).isEmpty() && ShopRegister.registration(town, caller).isEmpty(), "AlreadyRegistered");
+    }
+
+    String invite(WriteRequest request) {
+        PrintedCode code = PrintedCode.random(INVITATION_KIND);
+        request.file(Edit.create(idOf(code), new ShopInvitation(Optional.empty())));
+        return code.text();
+    }
+
+    private Version<ShopInvitation> unused(String typed) {
+        return PrintedCode.parse(typed)
+                .flatMap(code -> town.dossiers().find(idOf(code), ShopInvitation.class))
+                .filter(invitation -> invitation.value().usedBy().isEmpty())
+                .filter(invitation -> town.kit().now().isBefore(invitation.at().plus(INVITATION_TERM)))
+                .orElseThrow(() -> Operation.refusal("WrongInvitation"));
+    }
+
+    private static Hash idOf(PrintedCode code) {
+        return Sha256.hash(Bytes.utf8("shop invitation " + code.text()));
+    }
+
+    void turnDown(TurnDownShops wish, WriteRequest request) {
+        List<DossierContract.Discard> discards = wish.shops().stream()
+                .distinct()
+                .flatMap(shop -> ShopRegister.registration(town, shop).stream())
+                .map(draft -> new DossierContract.Discard(new DossierContract.VersionId(
+                        new DossierContract.DossierId(town.id().name(), draft.id()), draft.number())))
+                .toList();
+        Operation.require(!discards.isEmpty(), "NoRegistration");
+        request.callEach(discards);
+    }
+}

@@ -1,0 +1,98 @@
+package org.tallystick.examples.municipality.shops;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Note;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
+import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.AccountId;
+
+
+/** Words the orders on shops for approver and auditor. Everything follows from the calls. */
+record ShopNotes(Town town) {
+    List<Note> of(Content order) {
+        List<Note> notes = new ArrayList<>();
+        for (Adoption<Business> adoption : order.adoptions(Business.class)) {
+            Business shop = adoption.after().value();
+            if (adoption.before().isEmpty()) {
+                notes.add(Note.of("shops.new", "name", shop.name(), "number", shop.chamberNumber()));
+            } else {
+                notes.addAll(ofChange(adoption.before().get(), shop));
+            }
+            if (adoption.before().isEmpty() || !isSuccession(adoption.before().get().value(), shop)) {
+                new Screening(town)
+                        .forOrder(adoption.after(), order.summary())
+                        .forEach(found ->
+                                notes.add(Note.warning("shops." + found.concern(), "other", found.other())));
+            }
+        }
+        for (Admit call : order.calls(Admit.class)) {
+            notes.add(inScheme("shops.admits", call.shop(), call.scheme()));
+        }
+        for (Dismiss call : order.calls(Dismiss.class)) {
+            notes.add(inScheme("shops.dismisses", call.shop(), call.scheme()));
+        }
+        for (Reinstate call : order.calls(Reinstate.class)) {
+            notes.add(Note.warning("shops.reinstates", "name", ShopRegister.nameOf(town, call.shop())));
+        }
+        return notes;
+    }
+
+    private List<Note> ofChange(Version<Business> version, Business after) {
+        Business before = version.value();
+        if (isSuccession(before, after)) {
+            return List.of(ofSuccession(before, after.successor().orElseThrow()));
+        }
+        List<Note> notes = new ArrayList<>(List.of(Note.of("shops.changes", "name", before.name())));
+        String iban = after.account().iban();
+        if (!iban.equals(before.account().iban())) {
+            notes.add(Note.warning(
+                    "shops.otherIban", "name", before.name(), "before", before.account().iban(), "after", iban));
+            boolean isBack = town.dossiers().history(version.id(), Business.class).stream()
+                    .filter(earlier -> earlier.number() < version.number())
+                    .anyMatch(earlier -> earlier.value().account().iban().equals(iban));
+            if (isBack) {
+                notes.add(Note.warning("shops.ibanBack"));
+            }
+        }
+        return notes;
+    }
+
+    /** A lost code is the easiest story with which to take over a shop's name, so another IBAN is said in so many words. */
+    private Note ofSuccession(Business old, AccountId successor) {
+        boolean keepsIban = ShopRegister.latest(town, successor)
+                .flatMap(next -> town.dossiers().history(next.id(), Business.class).stream()
+                        .reduce((later, earlier) -> earlier)
+                        .or(() -> Optional.of(next)))
+                .filter(first -> first.value().account().iban().equals(old.account().iban()))
+                .isPresent();
+        return Note.warning(keepsIban ? "shops.replaces" : "shops.replacesWithOtherIban", "name", old.name());
+    }
+
+    private static boolean isSuccession(Business before, Business after) {
+        return before.successor().isEmpty() && after.successor().isPresent();
+    }
+
+    List<Note> ofErasure(Content order) {
+        return order.calls(DossierContract.WhileLast.class).stream()
+                .map(DossierContract.WhileLast::version)
+                .flatMap(last -> town.dossiers().version(last.dossier().id(), last.number(), Business.class).stream())
+                .map(registration -> Note.of("shops.erases", "name", registration.value().name()))
+                .toList();
+    }
+
+    private Note inScheme(String key, AccountId shop, Scheme scheme) {
+        String title =
+                town.schemes().find(scheme).map(view -> view.offer().title()).orElse(scheme.name());
+        return Note.of(key, "name", ShopRegister.nameOf(town, shop), "title", title);
+    }
+}

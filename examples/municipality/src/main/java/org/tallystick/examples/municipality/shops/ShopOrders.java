@@ -1,0 +1,172 @@
+package org.tallystick.examples.municipality.shops;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Dossiers.Stage;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Operation;
+import org.tallystick.application.Orders.Adoption;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Draft;
+import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.Orders.Step;
+import org.tallystick.application.WriteRequest;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
+import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.shops.ShopOperations.AdmitShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.DismissShop;
+import org.tallystick.examples.municipality.shops.ShopOperations.EraseRegistration;
+import org.tallystick.examples.municipality.shops.ShopOperations.ReinstateShop;
+import org.tallystick.model.AccountId;
+
+
+/** Prepares the orders on shops. */
+final class ShopOrders {
+    private final Town town;
+    private final Screening screening;
+    private final OrderKind admitting;
+    private final OrderKind dismissing;
+    private final OrderKind reinstating;
+    private final OrderKind changing;
+    private final OrderKind erasing;
+
+    ShopOrders(Town town) {
+        this.town = town;
+        this.screening = new Screening(town);
+        ShopNotes notes = new ShopNotes(town);
+        admitting = Town.orderKind("admit-shop").notes(notes::of);
+        dismissing = Town.orderKind("dismiss-shop").notes(notes::of);
+        reinstating = Town.orderKind("reinstate-shop").notes(notes::of);
+        changing = Town.orderKind("change-shop").notes(notes::of).onEnded(ShopOrders::discardRest);
+        erasing = Town.orderKind("erase-registration").notes(notes::ofErasure);
+    }
+
+    List<OrderKind> kinds() {
+        return List.of(admitting, dismissing, reinstating, changing, erasing);
+    }
+
+    /** The details that open orders would give a shop. */
+    List<Business> awaited(AccountId shop) {
+        return town.kit().orders().open(changing).stream()
+                .flatMap(order -> order.adoptions(Business.class).stream())
+                .map(Adoption::after)
+                .filter(draft -> draft.id().equals(shop.hash()) && draft.stage() == Stage.DRAFT)
+                .map(Version::value)
+                .toList();
+    }
+
+    Draft admit(AdmitShop wish, WriteRequest request) {
+        Optional<Version<Business>> registration = ShopRegister.registration(town, wish.shop());
+        Version<Business> shop = registration.orElseGet(() -> inBusiness(wish.shop()));
+        Operation.require(registration.isPresent() || wish.replaces().isEmpty(), "NoRegistration");
+        Operation.require(registration.isPresent() || !wish.schemes().isEmpty(), "NothingToDo");
+        Optional<Version<Business>> replaced = wish.replaces().map(this::inBusiness);
+        Step step = registration.isEmpty()
+                ? Step.of(town.dossiers().whileCurrent(shop))
+                : town.dossiers()
+                        .adoption(shop)
+                        .and(new MembersContract.AdmitAccount(town.id().name(), wish.shop()));
+        for (Scheme scheme : new LinkedHashSet<>(wish.schemes())) {
+            SchemeView view = town.schemes().get(scheme);
+            Operation.require(!view.hasEnded(), "SchemeEnded");
+            Operation.require(view.offer().trades().contains(shop.value().trade()), "OtherTrade");
+            step = step.and(admission(scheme, shop));
+        }
+        registration.ifPresent(draft -> screening.keep(draft, request));
+        if (replaced.isEmpty()) {
+            return request.prepare(admitting, step);
+        }
+        return request.prepare(admitting, succession(step, replaced.get(), wish.shop(), request));
+    }
+
+    /** The old account leaves the ledger in the step that admits the new one, so a finder of its code can send nothing. */
+    private List<Step> succession(Step admission, Version<Business> old, AccountId successor, WriteRequest request) {
+        AccountId lost = new AccountId(old.id());
+        Version<Business> retired = request.draft(old.revise(old.value().succeededBy(successor)));
+        List<Step> steps = new ArrayList<>();
+        steps.add(admission
+                .and(town.dossiers().adoption(retired))
+                .and(new MembersContract.RemoveAccount(town.id().name(), lost)));
+        schemesOf(lost).forEach(view -> steps.add(Step.of(new Dismiss(view.scheme(), lost))));
+        return steps;
+    }
+
+    Draft dismiss(DismissShop wish, WriteRequest request) {
+        Scheme scheme = town.schemes().get(wish.scheme()).scheme();
+        Operation.require(town.kit().query(new AdmissionOf(scheme, wish.shop())).admitted(), "NothingToDo");
+        return request.prepare(dismissing, Step.of(new Dismiss(scheme, wish.shop())));
+    }
+
+    Draft reinstate(ReinstateShop wish, WriteRequest request) {
+        Operation.require(ShopRegister.isSuspended(town, wish.shop()), "NothingToDo");
+        return request.prepare(reinstating, Step.of(new Reinstate(town.id(), wish.shop())));
+    }
+
+    /** With another trade the shop sells another product, and leaves the schemes that are not open to it. */
+    Draft change(ChangeShop wish, WriteRequest request) {
+        Version<Business> present = town.dossiers().get(wish.shop().hash(), Business.class);
+        Business next = ShopForm.next(present.value(), wish.details());
+        Operation.require(!next.equals(present.value()), "NothingToDo");
+        Operation.require(awaited(wish.shop()).isEmpty(), "ShopChangeWaits");
+        Version<Business> draft = request.draft(present.revise(next));
+        screening.keep(draft, request);
+        List<Step> steps = new ArrayList<>(List.of(town.dossiers().adoption(draft)));
+        if (next.trade() != present.value().trade()) {
+            for (SchemeView view : schemesOf(wish.shop())) {
+                boolean isOpen = view.offer().trades().contains(next.trade());
+                Call<?> call = isOpen ? admission(view.scheme(), draft) : new Dismiss(view.scheme(), wish.shop());
+                steps.add(Step.of(town.dossiers().whileCurrent(draft), call));
+            }
+        }
+        return request.prepare(changing, steps);
+    }
+
+    private static void discardRest(Content order, Clerk clerk) {
+        order.adoptions(Business.class).stream()
+                .map(Adoption::after)
+                .filter(draft -> draft.stage() == Stage.DRAFT)
+                .forEach(clerk::discard);
+    }
+
+    /** It is turned down first, so that no order can admit what another erases. */
+    Draft erase(EraseRegistration wish, WriteRequest request) {
+        Version<Business> registration = ShopRegister.latest(town, wish.shop())
+                .filter(version -> town.shop(wish.shop()).isEmpty())
+                .orElseThrow(() -> Operation.refusal("NoRegistration"));
+        if (registration.stage() == Stage.DRAFT) {
+            request.discard(registration);
+        }
+        return request.prepare(
+                erasing, town.dossiers().erasure(List.of(registration.id(), Screening.idFor(registration))));
+    }
+
+    private Version<Business> inBusiness(AccountId account) {
+        return town.shop(account)
+                .filter(shop -> shop.value().successor().isEmpty())
+                .orElseThrow(() -> Operation.refusal("NoRegistration"));
+    }
+
+    private List<SchemeView> schemesOf(AccountId shop) {
+        return town.schemes().running().stream()
+                .filter(view ->
+                        town.kit().query(new AdmissionOf(view.scheme(), shop)).admitted())
+                .toList();
+    }
+
+    private static Admit admission(Scheme scheme, Version<Business> shop) {
+        return new Admit(
+                scheme, new AccountId(shop.id()), List.of(shop.value().trade().product()));
+    }
+}

@@ -1,0 +1,91 @@
+package org.tallystick.examples.municipality.shops;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.tallystick.application.DossierContract;
+import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Orders.Content;
+import org.tallystick.application.Orders.Summary;
+import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
+import org.tallystick.examples.municipality.Business;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.model.AccountId;
+
+
+/** Finds shops and registrations. Methods block. */
+final class ShopRegister {
+    private ShopRegister() {}
+
+    /** All admitted shops. */
+    static List<Version<Business>> all(Town town) {
+        return everyPage(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE));
+    }
+
+    /** The registrations that wait, the oldest first. */
+    static List<Version<Business>> registrations(Town town) {
+        return everyPage(after -> town.dossiers().drafts(Business.class, after, Dossiers.MAX_PAGE)).stream()
+                .filter(draft -> town.shop(new AccountId(draft.id())).isEmpty())
+                .toList();
+    }
+
+    private static List<Version<Business>> everyPage(LongFunction<Dossiers.Page<Business>> pages) {
+        List<Version<Business>> found = new ArrayList<>();
+        Optional<Long> next = Optional.of(0L);
+        while (next.isPresent()) {
+            Dossiers.Page<Business> page = pages.apply(next.get());
+            found.addAll(page.versions());
+            next = page.next();
+        }
+        return found;
+    }
+
+    /** The registration of an account that is no shop yet, if it waits. */
+    static Optional<Version<Business>> registration(Town town, AccountId account) {
+        return town.dossiers()
+                .draftOf(account.hash(), Business.class)
+                .filter(draft -> town.shop(account).isEmpty());
+    }
+
+    /** The present details of a shop, or else its last registration in any stage. */
+    static Optional<Version<Business>> latest(Town town, AccountId account) {
+        return town.shop(account)
+                .or(() -> town.dossiers().version(account.hash(), filed(town, account), Business.class));
+    }
+
+    /** How many versions have been filed for an account. */
+    static int filed(Town town, AccountId account) {
+        return town.kit()
+                .query(new DossierContract.HeadOf(idOf(town, account)))
+                .map(DossierContract.DossierHead::filed)
+                .orElse(0);
+    }
+
+    /** The order that has adopted a version. */
+    static Optional<Summary> orderOf(Town town, Version<Business> version) {
+        DossierContract.VersionId id =
+                new DossierContract.VersionId(idOf(town, new AccountId(version.id())), version.number());
+        return town.kit()
+                .query(new DossierContract.StatusOf(id))
+                .flatMap(status -> status.stored().order())
+                .flatMap(town.kit().orders()::find)
+                .map(Content::summary);
+    }
+
+    private static DossierContract.DossierId idOf(Town town, AccountId account) {
+        return new DossierContract.DossierId(town.id().name(), account.hash());
+    }
+
+    static boolean isSuspended(Town town, AccountId account) {
+        return town.kit().query(new ShopOf(town.id(), account)).suspended();
+    }
+
+    /** For a sentence; the start of the account if its dossier is erased. */
+    static String nameOf(Town town, AccountId account) {
+        return latest(town, account)
+                .map(shop -> shop.value().name())
+                .orElseGet(() -> account.hash().shortHex());
+    }
+}
