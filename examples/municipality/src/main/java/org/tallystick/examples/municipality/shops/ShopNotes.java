@@ -3,7 +3,6 @@ package org.tallystick.examples.municipality.shops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.DossierContract;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.Adoption;
 import org.tallystick.application.Orders.Content;
@@ -15,6 +14,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
+
+
 
 
 /** Words the orders on shops for approver and auditor. Everything follows from the calls. */
@@ -83,9 +84,8 @@ record ShopNotes(Town town) {
     }
 
     List<Note> ofErasure(Content order) {
-        return order.calls(DossierContract.WhileLast.class).stream()
-                .map(DossierContract.WhileLast::version)
-                .flatMap(last -> town.dossiers().version(last.dossier().id(), last.number(), Business.class).stream())
+        return order.erasures().stream()
+.flatMap(id -> ShopRegister.latest(town, new AccountId(id)).stream())
                 .map(registration -> Note.of("shops.erases", "name", registration.value().name()))
                 .toList();
     }

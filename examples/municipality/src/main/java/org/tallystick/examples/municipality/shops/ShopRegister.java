@@ -69,7 +69,7 @@ final class ShopRegister {
                 new DossierContract.VersionId(idOf(town, new AccountId(version.id())), version.number());
         return town.kit()
                 .query(new DossierContract.StatusOf(id))
-                .flatMap(status -> status.stored().order())
+                .flatMap(status -> status.stored().adoptedBy())
                 .flatMap(town.kit().orders()::find)
                 .map(Content::summary);
     }
