@@ -2,9 +2,9 @@ package org.tallystick.examples.municipality;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.model.AccountId;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.model.AccountId;
 
 /**
  * The dossier of a shop, pool or school. Its id is the hash of the shop's account. The auditor reads it, and it counts only once an
@@ -13,7 +13,13 @@ import org.tallystick.application.Dossiers.Kind;
  * @param chamberNumber the eight digits of the chamber of commerce; branches of one firm share them
  * @param successor the account under which the shop goes on after its code was lost; this one is then only paid what it has earned
  */
-public record Business(String name, Address address, String chamberNumber, BankAccount account, Trade trade, Optional<AccountId> successor) {
+public record Business(
+        String name,
+        Address address,
+        String chamberNumber,
+        BankAccount account,
+        Trade trade,
+        Optional<AccountId> successor) {
     /** Finds shops by their number at the chamber of commerce. */
     public static final Index<Business> BY_CHAMBER_NUMBER =
             Index.of(Business.class, "chamber-number", shop -> List.of(shop.chamberNumber()));
@@ -23,7 +29,8 @@ public record Business(String name, Address address, String chamberNumber, BankA
             Index.of(Business.class, "iban", shop -> List.of(shop.account().iban()));
 
     /** Finds shops by their trade; none that has a successor. */
-    public static final Index<Business> BY_TRADE = Index.of(Business.class, "trade", shop -> shop.successor().isEmpty() ? List.of(shop.trade()) : List.of());
+    public static final Index<Business> BY_TRADE =
+            Index.of(Business.class, "trade", shop -> shop.successor().isEmpty() ? List.of(shop.trade()) : List.of());
 
     static final Kind<Business> KIND = Kind.of(Business.class)
             .listed()

@@ -129,7 +129,8 @@ public final class Town {
 
     /** Callers that are a {@link #shop} without a successor. */
     public Access shops() {
-        return Access.of(caller -> shop(caller).filter(shop -> shop.value().successor().isEmpty()).isPresent());
+        return Access.of(caller ->
+                shop(caller).filter(shop -> shop.value().successor().isEmpty()).isPresent());
     }
 
     /** Callers that are an active key of a phone. */

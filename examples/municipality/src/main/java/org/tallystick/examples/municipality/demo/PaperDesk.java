@@ -33,7 +33,6 @@ import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-
 /** Does over HTTP what the screens for paper do, and signs with printed codes as a till does. */
 public final class PaperDesk {
     /** A PIN card that works, and the order that issued it. */
@@ -85,7 +84,8 @@ public final class PaperDesk {
     /** The same for several rights of one person. */
     public static PinCard card(MadeUpTown town, PrintedCode code, List<CardShare> shares) {
         Hash order = town.carryOut(new IssuePinCard(shares)).draftOrder();
-        return new PinCard(code, order, town.officer(1).call(new PrintPinLetter(order)).pin());
+        return new PinCard(
+                code, order, town.officer(1).call(new PrintPinLetter(order)).pin());
     }
 
     /** What the preparer's browser sends for one right of a card. */
@@ -96,12 +96,19 @@ public final class PaperDesk {
 
     /** The sale that a shop books for a coupon. */
     public static Pay couponSale(MadeUpTown town, PrintedCode coupon, AccountId shop, Trade trade, Quantity amount) {
-        Pass pass = new Pass(Mode.UP_TO, Optional.of(shop), trade.product(), amount, 0, town.now().plus(PASS_TERM));
+        Pass pass = new Pass(
+                Mode.UP_TO,
+                Optional.of(shop),
+                trade.product(),
+                amount,
+                0,
+                town.now().plus(PASS_TERM));
         return Pay.of(sign(town, pass, coupon.key("")));
     }
 
     /** A shop has a card's PIN checked. Returns the sale that it can then book. */
-    public static Pay cardSale(MadeUpTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
+    public static Pay cardSale(
+            MadeUpTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
         ApplicationClient till = town.client(shop);
         Signed<Pass> pass = exactPass(town, card.key(scheme), till.account(), trade, amount);
         Signed<PinCheck> check = till.call(new CheckPin(pass, card.pin()));
@@ -122,6 +129,8 @@ public final class PaperDesk {
 
     private static <S extends Statement> Signed<S> sign(MadeUpTown town, S statement, Signer key) {
         Ledger ledger = town.ledger();
-        return ledger.state().codec(Pay.class).sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
+        return ledger.state()
+                .codec(Pay.class)
+                .sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
     }
 }

@@ -29,7 +29,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-
 /** Does over HTTP what the screens for shops do, and makes up shops for tests. */
 public final class Shopkeepers {
     private static final int CHAMBER_NUMBERS = 90_000_000;
@@ -101,7 +100,12 @@ public final class Shopkeepers {
     public static ShopDetails detailsOf(MadeUpTown town, AccountId account) {
         Business shop = town.officer(0).call(new ShowShop(account)).shop().business();
         return new ShopDetails(
-                shop.name(), shop.address(), shop.chamberNumber(), shop.account().holder(), shop.account().iban(), shop.trade());
+                shop.name(),
+                shop.address(),
+                shop.chamberNumber(),
+                shop.account().holder(),
+                shop.account().iban(),
+                shop.trade());
     }
 
     /** A shop asks to take part in a scheme, or takes back its leaving. */

@@ -25,7 +25,6 @@ import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 
-
 /** Words the orders for paper for approver and auditor. Only the town's node can name the holder. */
 final class PaperNotes {
     private final Town town;
@@ -49,7 +48,10 @@ final class PaperNotes {
             notes.add(Note.of("paper.couponsAreCash"));
         }
         for (IssueCard call : order.calls(IssueCard.class)) {
-            notes.add(amountNote("paper.daily", call.key().statement().right(), call.daily().units().units()));
+            notes.add(amountNote(
+                    "paper.daily",
+                    call.key().statement().right(),
+                    call.daily().units().units()));
         }
         if (!order.calls(BlockCard.class).isEmpty()) {
             notes.add(Note.of("paper.replacesCard"));
@@ -67,7 +69,9 @@ final class PaperNotes {
         if (hasPhone) {
             notes.add(Note.warning("paper.hasPhone"));
         }
-        long granted = register.quantity(right, town.right(right).budget().granted()).units().units();
+        long granted = register.quantity(right, town.right(right).budget().granted())
+                .units()
+                .units();
         if (order.kind().equals("issue-coupons") && 2 * units > granted) {
             notes.add(Note.warning("paper.mostOfRight"));
         }
@@ -75,13 +79,18 @@ final class PaperNotes {
     }
 
     private List<Note> ofReversal(Refund call) {
-        Sale sale = town.kit().query(new PaymentOf(call.payment())).orElseThrow().sale();
+        Sale sale =
+                town.kit().query(new PaymentOf(call.payment())).orElseThrow().sale();
         Note reversal = Note.of(
                 "paper.reverses." + call.amount().measure(),
-                "units", call.amount().units().units(),
-                "shop", register.shopName(sale.payee()),
-                "day", sale.day().toString());
-        return Stream.concat(holderOf(sale.right()).stream(), Stream.of(reversal)).toList();
+                "units",
+                call.amount().units().units(),
+                "shop",
+                register.shopName(sale.payee()),
+                "day",
+                sale.day().toString());
+        return Stream.concat(holderOf(sale.right()).stream(), Stream.of(reversal))
+                .toList();
     }
 
     private Optional<Note> holderOf(AccountId right) {
@@ -89,7 +98,11 @@ final class PaperNotes {
                 .filter(any -> town.isOperator())
                 .flatMap(town.households()::byRight)
                 .map(whose -> Note.of(
-                        "paper.holder", "name", whose.member().name(), "number", whose.household().value().clientNumber()));
+                        "paper.holder",
+                        "name",
+                        whose.member().name(),
+                        "number",
+                        whose.household().value().clientNumber()));
     }
 
     private Note amountNote(String key, AccountId right, long units) {

@@ -19,7 +19,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-
 /** What officers, tills and parents can ask about coupons and PIN cards. {@code docs/paper.md} explains who may do what. */
 public final class PaperOperations {
     /** The first character of a coupon's code. Its key is that of the code, without a purpose. */

@@ -42,7 +42,6 @@ import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-
 /**
  * Prepares the orders for paper, and blocks it. The contract keeps paper within what is free; the checks here only spare a
  * colleague an order that would fail, and a family paper that would never work.
@@ -76,7 +75,8 @@ final class PaperOrders {
         Operation.require(!wish.keys().isEmpty(), "NothingToDo");
         requireFresh(wish.keys(), Medium.COUPON);
         AccountId right = wish.keys().get(0).statement().right();
-        Operation.require(wish.keys().stream().allMatch(key -> key.statement().right().equals(right)), "BadPaperKey");
+        Operation.require(
+                wish.keys().stream().allMatch(key -> key.statement().right().equals(right)), "BadPaperKey");
         requireFree(right, centsOf(right, wish.value()) * wish.keys().size(), 0);
         List<Call<?>> calls = new ArrayList<>();
         wish.keys().forEach(key -> calls.add(new IssueCoupon(key, wish.value())));
@@ -91,7 +91,9 @@ final class PaperOrders {
                 .toList();
         Beneficiary whose = town.households().byRight(rights.get(0)).orElseThrow(() -> Operation.refusal("NoRight"));
         Operation.require(
-                whose.member().rights().containsAll(rights) && Set.copyOf(rights).size() == rights.size(), "BadPaperKey");
+                whose.member().rights().containsAll(rights)
+                        && Set.copyOf(rights).size() == rights.size(),
+                "BadPaperKey");
         Map<AccountId, Card> earlier = register.workingPinCards(whose.member().rights());
         List<Call<?>> calls = new ArrayList<>();
         earlier.keySet().forEach(card -> calls.add(new BlockCard(card)));
@@ -164,7 +166,8 @@ final class PaperOrders {
         long units = amount.units().units();
         Operation.require(units <= terms.each().units() / price, "NotThatMuchFree");
         Operation.require(
-                amount.measure() == terms.rules().measure() && units * price >= terms.rules().smallest().units(),
+                amount.measure() == terms.rules().measure()
+                        && units * price >= terms.rules().smallest().units(),
                 "BadPaperAmount");
         return units * price;
     }

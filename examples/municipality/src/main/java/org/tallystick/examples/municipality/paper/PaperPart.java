@@ -15,7 +15,6 @@ import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
 import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
 
-
 /** Registers the {@link PaperOperations}. One person can block paper; making it takes two. */
 public final class PaperPart {
     private PaperPart() {}
@@ -36,10 +35,13 @@ public final class PaperPart {
         application.write(ReverseCoupon.class, Town.OFFICERS, orders::reverse);
         application.act(BlockPaper.class, Town.OFFICERS.or(town.holders()), orders::block);
         application.read(ListPaper.class, Town.OFFICERS, (asked, request) -> register.ofRights(asked.rights(), true));
-        application.read(MyPaper.class, town.holders(), (asked, request) -> town.holder(request).members().stream()
-                .map(member -> new OwnPaper(member.name(), register.ofRights(member.rights(), false)))
-                .filter(own -> !own.paper().isEmpty())
-                .toList());
+        application.read(
+                MyPaper.class,
+                town.holders(),
+                (asked, request) -> town.holder(request).members().stream()
+                        .map(member -> new OwnPaper(member.name(), register.ofRights(member.rights(), false)))
+                        .filter(own -> !own.paper().isEmpty())
+                        .toList());
         application.read(ListPinLetters.class, Town.OFFICERS, (asked, request) -> pins.due(request));
         application.write(PrintPinLetter.class, Town.OFFICERS, pins::print);
         application.write(CheckPin.class, town.shops(), pins::check);

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.paper;
 
-import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +36,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-
 /** Finds paper, and what it has paid. Methods block. */
 record PaperRegister(Town town) {
     private static final int PAGE = 50;
@@ -54,7 +53,8 @@ record PaperRegister(Town town) {
     }
 
     Map<AccountId, Card> workingPinCards(List<AccountId> rights) {
-        String sql = "select account from ledger_entitlement_cards where right_ = ? and medium = 'CARD' and state = 'ACTIVE'";
+        String sql =
+                "select account from ledger_entitlement_cards where right_ = ? and medium = 'CARD' and state = 'ACTIVE'";
         Map<AccountId, Card> found = new LinkedHashMap<>();
         rights.forEach(right -> accounts(sql, right).forEach(account -> found.put(account, card(account))));
         return found;
@@ -91,7 +91,8 @@ record PaperRegister(Town town) {
     }
 
     List<PaperView> ofRights(List<AccountId> rights, boolean isForStaff) {
-        String sql = "select account from ledger_entitlement_cards where right_ = ? and medium <> 'PHONE' order by account";
+        String sql =
+                "select account from ledger_entitlement_cards where right_ = ? and medium <> 'PHONE' order by account";
         return rights.stream()
                 .distinct()
                 .flatMap(right -> accounts(sql, right).stream())
@@ -103,7 +104,8 @@ record PaperRegister(Town town) {
     /** A card that was topped up stands at each time when something was put on it. */
     List<PaperView> trace(TracePaper asked) {
         Operation.require(asked.offset() >= 0, "OutOfRange");
-        String sql = "select card from ledger_entitlement_put_on_paper_events order by block_time desc, card limit ? offset ?";
+        String sql =
+                "select card from ledger_entitlement_put_on_paper_events order by block_time desc, card limit ? offset ?";
         return accounts(sql, PAGE, asked.offset()).stream()
                 .map(account -> view(account, true))
                 .toList();
@@ -113,7 +115,8 @@ record PaperRegister(Town town) {
         Card card = card(account);
         SchemeView scheme = schemeOf(card.right());
         Rules rules = scheme.plan().terms().rules();
-        String sql = "select min(block_time_ms), sum(amount_units) from ledger_entitlement_put_on_paper_events where card = ?";
+        String sql =
+                "select min(block_time), sum(amount_units) from ledger_entitlement_put_on_paper_events where card = ?";
         List<PaperSale> sales = lastPayments(account).stream()
                 .flatMap(id -> town.kit().query(new PaymentOf(id)).stream())
                 .map(payment -> saleOf(payment, rules))
@@ -127,7 +130,7 @@ record PaperRegister(Town town) {
                 scheme.offer().title(),
                 card.medium(),
                 standing,
-                Instant.ofEpochMilli(row.getLong(1)),
+                row.getObject(1, OffsetDateTime.class).toInstant(),
                 new Quantity(rules.measure(), Amount.of(row.getLong(2))),
                 rules.quantity(card.holds()),
                 card.pin().map(pin -> rules.quantity(pin.daily())),
@@ -139,7 +142,11 @@ record PaperRegister(Town town) {
     private PaperSale saleOf(Payment payment, Rules rules) {
         Sale sale = payment.sale();
         return new PaperSale(
-                sale.payee(), shopName(sale.payee()), sale.at(), rules.quantity(sale.amount()), rules.quantity(payment.refunded()));
+                sale.payee(),
+                shopName(sale.payee()),
+                sale.at(),
+                rules.quantity(sale.amount()),
+                rules.quantity(payment.refunded()));
     }
 
     private PaperStanding standing(Card card) {

@@ -46,7 +46,6 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-
 /** All that the PIN key does. A PIN follows from that key and the card's order, so none is stored. */
 record PinDesk(Town town) {
     private static final int POSSIBLE_PINS = 10_000;
@@ -63,7 +62,15 @@ record PinDesk(Town town) {
         String sql = """
                 select distinct order_ from ledger_entitlement_cards c where pin_key = ? and state = 'ACTIVE'
                 and not exists (select 1 from ledger_pins_tries t where t.town = ? and t.order_ = c.order_)""";
-        return town.kit().lists().select(sql, row -> Hash.fromHex(row.getString(1)), account(), town.id().name()).stream()
+        return town
+                .kit()
+                .lists()
+                .select(
+                        sql,
+                        row -> Hash.fromHex(row.getString(1)),
+                        account(),
+                        town.id().name())
+                .stream()
                 .flatMap(order -> town.kit().orders().find(order).stream())
                 .map(Content::summary)
                 .map(order -> new DuePinLetter(
@@ -88,7 +95,10 @@ record PinDesk(Town town) {
         Guardian parent =
                 household.guardian(household.parentsOf(whose.member()).get(0)).orElseThrow();
         PinLetter letter = new PinLetter(
-                parent.name(), parent.address().orElse(household.address()), whose.member().name(), pinOf(wish.order()));
+                parent.name(),
+                parent.address().orElse(household.address()),
+                whose.member().name(),
+                pinOf(wish.order()));
         request.call(new SendPin(new PinId(town.id().name(), wish.order())));
         return letter;
     }
@@ -110,7 +120,8 @@ record PinDesk(Town town) {
         WrongTries before = town.kit().query(new TriesOf(id)).orElseThrow(() -> Operation.refusal("PinNotSent"));
         Operation.require(before.left() > 0, "PinLocked");
         boolean isRight = MessageDigest.isEqual(
-                Bytes.utf8(pinOf(card.order())).toArray(), Bytes.utf8(wish.pin()).toArray());
+                Bytes.utf8(pinOf(card.order())).toArray(),
+                Bytes.utf8(wish.pin()).toArray());
         int left = request.call(new TryPin(id, request.caller(), isRight)).left();
         Operation.require(left > 0, "PinLocked");
         Operation.require(isRight, "WrongPin", "triesLeft", left);
@@ -119,8 +130,13 @@ record PinDesk(Town town) {
         Quantity most = mostToday(card);
         Operation.require(
                 pass.amount().units().compareTo(most.units()) <= 0,
-                "CardHasLess", "measure", most.measure().name(), "units", most.units().units());
-        PinCheck check = new PinCheck(wish.pass().signer(), pass, Secrets.random().word(0) & Long.MAX_VALUE);
+                "CardHasLess",
+                "measure",
+                most.measure().name(),
+                "units",
+                most.units().units());
+        PinCheck check =
+                new PinCheck(wish.pass().signer(), pass, Secrets.random().word(0) & Long.MAX_VALUE);
         return codec().sign(town.kit().ledger().chainId(), check, account(), town.pinKey());
     }
 
@@ -128,11 +144,11 @@ record PinDesk(Town town) {
     private Card cardOf(Signed<Pass> signed, AccountId shop) {
         Pass pass = signed.statement();
         Instant now = town.kit().now();
-        boolean isForNow =
-                pass.validUntil().isAfter(now) && !pass.validUntil().isAfter(now.plus(PASS_TERM));
+        boolean isForNow = pass.validUntil().isAfter(now) && !pass.validUntil().isAfter(now.plus(PASS_TERM));
         Operation.require(
                 pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "WrongPass");
-        byte[] message = codec().message(town.kit().ledger().chainId(), pass, signed.signer()).toArray();
+        byte[] message = codec().message(town.kit().ledger().chainId(), pass, signed.signer())
+                .toArray();
         Operation.require(
                 signed.signatures().stream()
                         .filter(signature -> AccountCodec.idOf(signature.key()).equals(signed.signer()))
@@ -151,7 +167,11 @@ record PinDesk(Town town) {
     private Quantity mostToday(Card card) {
         Pin pin = card.pin().orElseThrow();
         Amount today = pin.daily().minus(pin.spentOn(town.today()));
-        Rules rules = town.schemes().get(town.right(card.right()).scheme()).plan().terms().rules();
+        Rules rules = town.schemes()
+                .get(town.right(card.right()).scheme())
+                .plan()
+                .terms()
+                .rules();
         return rules.quantity(today.compareTo(card.holds()) < 0 ? today : card.holds());
     }
 

@@ -15,7 +15,6 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
-
 /**
  * The contract that counts tries of PINs, and notes that a PIN letter was printed. It never sees a PIN. The service answers a try
  * only once it is final here, so neither a race nor a restart gives one more.

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-
 /** Judges whether a reader could take one name for another. It errs towards a warning. */
 final class LookAlikes {
     /** Cyrillic and Greek letters, digits and signs; below each stands the Latin letter that it resembles. */

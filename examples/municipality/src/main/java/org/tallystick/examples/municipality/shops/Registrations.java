@@ -20,7 +20,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-
 /**
  * Lets shops register. Strangers can fill the waiting list and no more, and an invitation gets a shop past a full one. A
  * registration never changes, so the approver sees what the preparer has seen.
@@ -65,7 +64,9 @@ final class Registrations {
 
     private void requireNew(AccountId caller) {
         Operation.require(
-                town.shop(caller).isEmpty() && ShopRegister.registration(town, caller).isEmpty(), "AlreadyRegistered");
+                town.shop(caller).isEmpty()
+                        && ShopRegister.registration(town, caller).isEmpty(),
+                "AlreadyRegistered");
     }
 
     String invite(WriteRequest request) {

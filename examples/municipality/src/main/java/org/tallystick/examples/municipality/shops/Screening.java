@@ -22,7 +22,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-
 /** Compares a shop's details with those of other shops, families and staff. It reads all shops, so it is for orders only. */
 record Screening(Town town) {
     /** Keeps the findings of an order within the size of a dossier. */
@@ -99,7 +98,10 @@ record Screening(Town town) {
         List<Suspicion> found = new ArrayList<>();
         owner.ifPresent(person -> found.add(new Suspicion(
                 Concern.STAFF_KEY,
-                town.dossiers().find(person, Staff.StaffName.class).map(name -> name.value().name()).orElse(""))));
+                town.dossiers()
+                        .find(person, Staff.StaffName.class)
+                        .map(name -> name.value().name())
+                        .orElse(""))));
         town.dossiers().all(Staff.StaffName.class, 0, Dossiers.MAX_PAGE).versions().stream()
                 .map(officer -> officer.value().name())
                 .filter(name -> LookAlikes.areAlike(name, shop.value().account().holder()))

@@ -2,7 +2,6 @@ package org.tallystick.examples.municipality.shops;
 
 import java.util.List;
 
-
 /**
  * What spoke against a shop's details when an order for them was prepared. It is a listed dossier, so the auditor reads it too,
  * who cannot read families, and it outlasts later changes to the others.

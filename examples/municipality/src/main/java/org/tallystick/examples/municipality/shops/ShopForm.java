@@ -13,7 +13,6 @@ import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 
-
 /** Checks what is typed about a shop, and gives it one spelling. */
 final class ShopForm {
     /** A bank transfer carries no more of a name. */
@@ -21,7 +20,8 @@ final class ShopForm {
 
     private static final int MAX_ADDRESS_PART = 60;
     private static final Pattern POSTCODE = Pattern.compile("([1-9]\\d{3}) ?([A-Z]{2})");
-    private static final Pattern HOUSE_NUMBER = Pattern.compile("[1-9]\\d{0,4}(?:[ -][A-Za-z0-9]|[A-Za-z])?[A-Za-z0-9 -]{0,6}");
+    private static final Pattern HOUSE_NUMBER =
+            Pattern.compile("[1-9]\\d{0,4}(?:[ -][A-Za-z0-9]|[A-Za-z])?[A-Za-z0-9 -]{0,6}");
 
     private ShopForm() {}
 

@@ -15,9 +15,6 @@ import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 
-
-
-
 /** Words the orders on shops for approver and auditor. Everything follows from the calls. */
 record ShopNotes(Town town) {
     List<Note> of(Content order) {
@@ -29,11 +26,11 @@ record ShopNotes(Town town) {
             } else {
                 notes.addAll(ofChange(adoption.before().get(), shop));
             }
-            if (adoption.before().isEmpty() || !isSuccession(adoption.before().get().value(), shop)) {
+            if (adoption.before().isEmpty()
+                    || !isSuccession(adoption.before().get().value(), shop)) {
                 new Screening(town)
                         .forOrder(adoption.after(), order.summary())
-                        .forEach(found ->
-                                notes.add(Note.warning("shops." + found.concern(), "other", found.other())));
+                        .forEach(found -> notes.add(Note.warning("shops." + found.concern(), "other", found.other())));
             }
         }
         for (Admit call : order.calls(Admit.class)) {
@@ -57,7 +54,13 @@ record ShopNotes(Town town) {
         String iban = after.account().iban();
         if (!iban.equals(before.account().iban())) {
             notes.add(Note.warning(
-                    "shops.otherIban", "name", before.name(), "before", before.account().iban(), "after", iban));
+                    "shops.otherIban",
+                    "name",
+                    before.name(),
+                    "before",
+                    before.account().iban(),
+                    "after",
+                    iban));
             boolean isBack = town.dossiers().history(version.id(), Business.class).stream()
                     .filter(earlier -> earlier.number() < version.number())
                     .anyMatch(earlier -> earlier.value().account().iban().equals(iban));
@@ -74,7 +77,8 @@ record ShopNotes(Town town) {
                 .flatMap(next -> town.dossiers().history(next.id(), Business.class).stream()
                         .reduce((later, earlier) -> earlier)
                         .or(() -> Optional.of(next)))
-                .filter(first -> first.value().account().iban().equals(old.account().iban()))
+                .filter(first ->
+                        first.value().account().iban().equals(old.account().iban()))
                 .isPresent();
         return Note.warning(keepsIban ? "shops.replaces" : "shops.replacesWithOtherIban", "name", old.name());
     }
@@ -85,8 +89,9 @@ record ShopNotes(Town town) {
 
     List<Note> ofErasure(Content order) {
         return order.erasures().stream()
-.flatMap(id -> ShopRegister.latest(town, new AccountId(id)).stream())
-                .map(registration -> Note.of("shops.erases", "name", registration.value().name()))
+                .flatMap(id -> ShopRegister.latest(town, new AccountId(id)).stream())
+                .map(registration ->
+                        Note.of("shops.erases", "name", registration.value().name()))
                 .toList();
     }
 

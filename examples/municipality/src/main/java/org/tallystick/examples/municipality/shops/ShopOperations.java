@@ -14,7 +14,6 @@ import org.tallystick.examples.municipality.Trade;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxItems;
 
-
 /** What shops, officers and parents can ask about shops. {@code docs/shops.md} explains who may do what. */
 public final class ShopOperations {
     /** The first character of a shop's code. The shop's key is that of the code, without a purpose. */

@@ -31,7 +31,6 @@ import org.tallystick.examples.municipality.shops.ShopOperations.EraseRegistrati
 import org.tallystick.examples.municipality.shops.ShopOperations.ReinstateShop;
 import org.tallystick.model.AccountId;
 
-
 /** Prepares the orders on shops. */
 final class ShopOrders {
     private final Town town;

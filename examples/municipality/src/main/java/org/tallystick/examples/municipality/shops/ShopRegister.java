@@ -14,7 +14,6 @@ import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 
-
 /** Finds shops and registrations. Methods block. */
 final class ShopRegister {
     private ShopRegister() {}

@@ -32,7 +32,6 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-
 /** Answers the reads about shops. */
 record ShopViews(Town town, ShopOrders orders) {
     private static final int PAGE = 25;
@@ -85,7 +84,8 @@ record ShopViews(Town town, ShopOrders orders) {
         return town.dossiers().history(asked.shop().hash(), Business.class).stream()
                 .map(version -> {
                     Optional<Summary> order = ShopRegister.orderOf(town, version);
-                    Instant at = order.flatMap(Summary::approver).map(SignedBy::at).orElse(version.at());
+                    Instant at =
+                            order.flatMap(Summary::approver).map(SignedBy::at).orElse(version.at());
                     return new ShopEdition(version.value(), at, order.filter(known -> isStaff));
                 })
                 .toList();
@@ -93,7 +93,8 @@ record ShopViews(Town town, ShopOrders orders) {
 
     ShopPage list(ListShops asked) {
         if (!asked.search().isBlank()) {
-            return new ShopPage(listed(town.dossiers().search(Business.class, asked.search(), MAX_FOUND)), Optional.empty());
+            return new ShopPage(
+                    listed(town.dossiers().search(Business.class, asked.search(), MAX_FOUND)), Optional.empty());
         }
         Dossiers.Page<Business> page =
                 town.dossiers().all(Business.class, asked.after().orElse(0L), PAGE);
@@ -103,7 +104,8 @@ record ShopViews(Town town, ShopOrders orders) {
     List<ListedShop> waiting() {
         Stream<Version<Business>> joining = town.schemes().running().stream()
                 .flatMap(view -> shopsWhere("wish = 'JOIN' and not admitted", view.scheme())
-                        .filter(shop -> view.offer().trades().contains(shop.value().trade())))
+                        .filter(shop ->
+                                view.offer().trades().contains(shop.value().trade())))
                 .distinct();
         return listed(Stream.concat(ShopRegister.registrations(town).stream(), joining)
                 .toList());
@@ -127,7 +129,11 @@ record ShopViews(Town town, ShopOrders orders) {
     /** The shops in good standing whose admission to a scheme meets a condition in SQL. */
     private Stream<Version<Business>> shopsWhere(String condition, Scheme scheme) {
         String sql = "select account from ledger_entitlement_admissions where scheme_name = ? and " + condition;
-        return town.kit().lists().select(sql, row -> new AccountId(Hash.fromHex(row.getString(1))), scheme.name()).stream()
+        return town
+                .kit()
+                .lists()
+                .select(sql, row -> new AccountId(Hash.fromHex(row.getString(1))), scheme.name())
+                .stream()
                 .flatMap(account -> town.shop(account).stream())
                 .filter(shop -> standing(shop) == ShopStanding.ADMITTED);
     }

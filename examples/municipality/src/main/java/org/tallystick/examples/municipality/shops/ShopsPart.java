@@ -21,7 +21,6 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShowShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 
-
 /** Registers the {@link ShopOperations}. One officer can suspend a shop or turn it down; all else is an order. */
 public final class ShopsPart {
     /** No limit that all strangers share, since one of them could use it up. The handlers are cheap for an unknown key. */

@@ -62,7 +62,6 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-
 @Timeout(300)
 class PaperIT {
     private static Scheme scheme;
@@ -89,7 +88,8 @@ class PaperIT {
         assertRefused(() -> PaperDesk.coupons(town, right, 1, Quantity.uses(3)), "BadPaperAmount");
         List<PrintedCode> codes = PaperDesk.couponCodes(1);
         IssueCoupons whole = PaperDesk.couponsOf(town, right, codes, Quantity.cents(30_000));
-        Draft unsigned = officer.call(PaperDesk.couponsOf(town, right, PaperDesk.couponCodes(1), Quantity.cents(30_000)));
+        Draft unsigned =
+                officer.call(PaperDesk.couponsOf(town, right, PaperDesk.couponCodes(1), Quantity.cents(30_000)));
         Hash first = officer.prepare(whole);
         assertRefused(() -> PaperDesk.coupons(town, right, 1, Quantity.cents(100)), "PaperAwaited");
         assertThatThrownBy(() -> officer.approve(first)).isInstanceOf(OperationRejectedException.class);
@@ -104,7 +104,8 @@ class PaperIT {
     @Test
     void aCouponPaysOnceShowsToFamilyAndAuditorAndTwoOfficersCanReverseThat() {
         ApplicationClient phone = town.client(Residents.activate(town, resident, scheme));
-        PrintedCode coupon = PaperDesk.coupons(town, right, 1, Quantity.cents(20_000)).get(0);
+        PrintedCode coupon =
+                PaperDesk.coupons(town, right, 1, Quantity.cents(20_000)).get(0);
         AccountId key = accountOf(coupon.key(""));
         assertRefused(() -> officer.call(new ReverseCoupon(key)), "NothingToReverse");
         spend(coupon, 15_000);
@@ -117,7 +118,8 @@ class PaperIT {
         PaperView traced = town.auditor().call(new TracePaper(0)).get(0);
         Summary order = traced.order().orElseThrow();
         assertThat(traced.sales()).isEqualTo(own.sales());
-        assertThat(Stream.of(order.preparer(), order.approver()).map(by -> by.orElseThrow().staff().name()))
+        assertThat(Stream.of(order.preparer(), order.approver())
+                        .map(by -> by.orElseThrow().staff().name()))
                 .containsExactly("Olga Visser", "Omar Haddad");
         assertThat(town.auditor().call(new ShowOrder(order.order())).notes())
                 .extracting(Note::key)
@@ -158,19 +160,22 @@ class PaperIT {
         ApplicationClient secondBrowser = town.client(town.key("the second browser of the first officer"));
         MadeUpProvider.signIn(secondBrowser, MadeUpTown.OFFICERS.get(0));
         assertRefused(() -> secondBrowser.call(print), "SawTheCode");
-        assertThat(officer.call(new ListPinLetters())).anyMatch(due -> due.order().equals(order) && !due.mayPrint());
+        assertThat(officer.call(new ListPinLetters()))
+                .anyMatch(due -> due.order().equals(order) && !due.mayPrint());
 
         PinLetter letter = town.officer(2).call(print);
         assertThat(letter.address()).isEqualTo(resident.household().address());
         assertRefused(() -> town.officer(2).call(print), "PinAlreadySent");
-        assertThat(officer.call(new ListPinLetters())).noneMatch(due -> due.order().equals(order));
+        assertThat(officer.call(new ListPinLetters()))
+                .noneMatch(due -> due.order().equals(order));
         pay(new PinCard(code, order, letter.pin()), 100);
     }
 
     @Test
     void aCardNeedsItsPinAndKeepsToItsLimitsUntilItIsToppedUpOrReplaced() {
         PinCard card = PaperDesk.card(town, right, Quantity.cents(1_000), Quantity.cents(1_500));
-        Signed<Pass> bare = PaperDesk.exactPass(town, card.key(scheme), accountOf(shop), Trade.TOYS, Quantity.cents(100));
+        Signed<Pass> bare =
+                PaperDesk.exactPass(town, card.key(scheme), accountOf(shop), Trade.TOYS, Quantity.cents(100));
         assertReverts(() -> book(Pay.of(bare)), "PinNeeded");
         pay(card, 600);
         assertRefused(() -> pay(card, 401), "CardHasLess");
@@ -186,19 +191,30 @@ class PaperIT {
     @Test
     void guessesAtOnceAndOnAllKeysOfACardShareThreeTries() {
         PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
-        PinCard card = PaperDesk.card(town, code, List.of(
-                PaperDesk.share(town, code, right, Quantity.cents(1_000), Quantity.cents(1_000)),
-                PaperDesk.share(town, code, resident.right(swimming), Quantity.uses(5), Quantity.uses(1))));
+        PinCard card = PaperDesk.card(
+                town,
+                code,
+                List.of(
+                        PaperDesk.share(town, code, right, Quantity.cents(1_000), Quantity.cents(1_000)),
+                        PaperDesk.share(town, code, resident.right(swimming), Quantity.uses(5), Quantity.uses(1))));
         PinCard guessed = card.withPin(card.pin().equals("0000") ? "0001" : "0000");
         Signed<Pass> own = PaperDesk.exactPass(town, shop, accountOf(shop), Trade.TOYS, Quantity.cents(100));
-        Signed<Pass> forged = new Signed<>(own.ledger(), own.contract(), own.statement(), accountOf(card.key(scheme)), own.signatures());
+        Signed<Pass> forged = new Signed<>(
+                own.ledger(), own.contract(), own.statement(), accountOf(card.key(scheme)), own.signatures());
         assertRefused(() -> town.client(shop).call(new CheckPin(forged, guessed.pin())), "WrongSignature");
 
         ExecutorService tills = Executors.newFixedThreadPool(12);
-try {
+        try {
             List<CompletableFuture<String>> answers = IntStream.range(0, 12)
                     .mapToObj(index -> CompletableFuture.supplyAsync(
-                                    () -> PaperDesk.cardSale(town, guessed, index % 2 == 0 ? scheme : swimming, shop, Trade.TOYS, Quantity.cents(100)), tills)
+                                    () -> PaperDesk.cardSale(
+                                            town,
+                                            guessed,
+                                            index % 2 == 0 ? scheme : swimming,
+                                            shop,
+                                            Trade.TOYS,
+                                            Quantity.cents(100)),
+                                    tills)
                             .handle((sale, failure) -> failure.getCause().getMessage()))
                     .toList();
             assertThat(answers.stream().map(CompletableFuture::join))
@@ -206,10 +222,11 @@ try {
                     .filteredOn("WrongPin"::equals)
                     .hasSize(2);
         } finally {
-tills.shutdownNow();
-}
+            tills.shutdownNow();
+        }
         assertRefused(() -> pay(card, 100), "PinLocked");
-        assertThat(town.query(new TriesOf(new PinId(MadeUpTown.TOWN, card.order())))).contains(new WrongTries(3, 3));
+        assertThat(town.query(new TriesOf(new PinId(MadeUpTown.TOWN, card.order()))))
+                .contains(new WrongTries(3, 3));
 
         officer.call(new BlockPaper(List.of(accountOf(card.key(scheme)))));
         assertThat(officer.call(new ListPaper(resident.household().rights())))
@@ -244,6 +261,9 @@ tills.shutdownNow();
     }
 
     private static void assertReverts(ThrowingCallable call, String reason) {
-        assertThatThrownBy(call).isInstanceOfSatisfying(RevertedException.class, revert -> assertThat(revert.code()).isEqualTo(reason));
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        RevertedException.class,
+                        revert -> assertThat(revert.code()).isEqualTo(reason));
     }
 }

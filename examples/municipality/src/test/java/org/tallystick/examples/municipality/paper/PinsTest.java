@@ -20,7 +20,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
 import org.tallystick.testkit.Wording;
 
-
 class PinsTest {
     private static final PinId PIN = new PinId("delft", Hash.ZERO);
 
@@ -73,6 +72,8 @@ class PinsTest {
 
     private static void assertReverts(ThrowingCallable call, Reason reason) {
         assertThatThrownBy(call)
-                .isInstanceOfSatisfying(ContractRevert.class, revert -> assertThat(revert.reason()).contains(reason));
+                .isInstanceOfSatisfying(
+                        ContractRevert.class,
+                        revert -> assertThat(revert.reason()).contains(reason));
     }
 }

@@ -12,13 +12,13 @@ import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.shops.ShopFindings.Concern;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 
-
 class ShopFormTest {
     private static final String IBAN = "NL91ABNA0417164300";
 
     @Test
     void givesOneSpelling() {
-        Business shop = ShopForm.first(typed(" De\u202e Tol ", "12-A", "1234ab", "1234 5678", "nl91 abna 0417 1643 00"));
+        Business shop =
+                ShopForm.first(typed(" De\u202e Tol ", "12-A", "1234ab", "1234 5678", "nl91 abna 0417 1643 00"));
 
         assertThat(shop.name()).isEqualTo("De Tol");
         assertThat(shop.address()).isEqualTo(new Address("Markt", "12-A", "1234 AB", "Kerfstede"));
@@ -38,7 +38,8 @@ class ShopFormTest {
         "..., 1, 1234 AB, 12345678, NL91ABNA0417164300, BadText"
     })
     void refuses(String name, String house, String postcode, String number, String iban, String reason) {
-        assertThatThrownBy(() -> ShopForm.first(typed(name, house, postcode, number, iban))).hasMessage(reason);
+        assertThatThrownBy(() -> ShopForm.first(typed(name, house, postcode, number, iban)))
+                .hasMessage(reason);
     }
 
     @Test
@@ -58,6 +59,7 @@ class ShopFormTest {
     }
 
     private static ShopDetails typed(String name, String house, String postcode, String number, String iban) {
-        return new ShopDetails(name, new Address("Markt", house, postcode, "Kerfstede"), number, "Tol", iban, Trade.TOYS);
+        return new ShopDetails(
+                name, new Address("Markt", house, postcode, "Kerfstede"), number, "Tol", iban, Trade.TOYS);
     }
 }

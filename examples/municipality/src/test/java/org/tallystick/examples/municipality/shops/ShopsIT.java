@@ -58,7 +58,6 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-
 @Timeout(300)
 class ShopsIT {
     private static Scheme scheme;
@@ -78,7 +77,12 @@ class ShopsIT {
         Shopkeepers.suspend(town, first);
         Household family = Residents.household(town, scheme).household();
         ShopDetails twin = new ShopDetails(
-                "Rijwiеlen  vanDamme", family.address(), real.chamberNumber(), "Olga Visser", real.iban(), real.trade());
+                "Rijwiеlen  vanDamme",
+                family.address(),
+                real.chamberNumber(),
+                "Olga Visser",
+                real.iban(),
+                real.trade());
         PrivateKey key = newKey();
         AccountId second = Shopkeepers.register(town, key, twin);
         assertRefused(() -> Shopkeepers.register(town, key, real), "AlreadyRegistered");
@@ -86,7 +90,14 @@ class ShopsIT {
         Hash order = officer.prepare(new AdmitShop(second, List.of(scheme), Optional.empty()));
         assertThatThrownBy(() -> officer.approve(order)).isInstanceOf(OperationRejectedException.class);
         assertThat(viewOf(key).standing()).isEqualTo(ShopStanding.WAITING);
-        List<String> expected = Stream.of("SIMILAR_NAME", "UNUSUAL_LETTERS", "SAME_NUMBER", "SAME_IBAN", "LIKE_SUSPENDED", "FAMILY_ADDRESS", "STAFF_NAME")
+        List<String> expected = Stream.of(
+                        "SIMILAR_NAME",
+                        "UNUSUAL_LETTERS",
+                        "SAME_NUMBER",
+                        "SAME_IBAN",
+                        "LIKE_SUSPENDED",
+                        "FAMILY_ADDRESS",
+                        "STAFF_NAME")
                 .map(concern -> "shops." + concern)
                 .toList();
         assertThat(warnings(town.officer(1), order)).containsExactlyInAnyOrderElementsOf(expected);
@@ -119,7 +130,8 @@ class ShopsIT {
     void strangersFillOnlyTheWaitingListAndAnInvitationGetsPastIt() {
         ShopDetails details = Shopkeepers.details("Vreemde", Trade.TOYS);
         assertRefused(
-                () -> Shopkeepers.register(town, newKey(), details.withIban("TR610000100000000000000001")), "ShopIbanOutsideSepa");
+                () -> Shopkeepers.register(town, newKey(), details.withIban("TR610000100000000000000001")),
+                "ShopIbanOutsideSepa");
         List<AccountId> strangers = new ArrayList<>();
         try {
             assertRefused(
@@ -135,7 +147,9 @@ class ShopsIT {
         } finally {
             officer.call(new TurnDownShops(strangers));
         }
-        assertThat(officer.call(new ListWaitingShops())).extracting(ListedShop::name).doesNotContain("Vreemde");
+        assertThat(officer.call(new ListWaitingShops()))
+                .extracting(ListedShop::name)
+                .doesNotContain("Vreemde");
     }
 
     @Test
@@ -162,14 +176,18 @@ class ShopsIT {
     @Test
     void aShopJoinsAndLeavesOnlySchemesOfItsTrade() {
         Offer toys = SchemeDesk.budget("Alleen speelgoed");
-        Scheme other = SchemeDesk.create(town, new Offer(
-                toys.title(), toys.form(), toys.amount(), toys.amount(), 0, 17, 120, 120, List.of(Trade.TOYS)));
+        Scheme other = SchemeDesk.create(
+                town,
+                new Offer(
+                        toys.title(), toys.form(), toys.amount(), toys.amount(), 0, 17, 120, 120, List.of(Trade.TOYS)));
         ShopDetails details = Shopkeepers.details("Poppenhuis", Trade.TOYS);
         PrivateKey key = Shopkeepers.admitted(town, details, scheme);
         AccountId shop = accountOf(key);
 
         Shopkeepers.join(town, key, other);
-        assertThat(officer.call(new ListWaitingShops())).extracting(ListedShop::account).contains(shop);
+        assertThat(officer.call(new ListWaitingShops()))
+                .extracting(ListedShop::account)
+                .contains(shop);
         assertThat(places(other)).isEmpty();
         Shopkeepers.admit(town, shop, other);
         assertThat(places(other)).containsExactly("Poppenhuis");
@@ -194,7 +212,9 @@ class ShopsIT {
 
         Hash away = officer.prepare(new ChangeShop(shop, details.withIban(thief)));
         assertThat(viewOf(key).business().account().iban()).isEqualTo(details.iban());
-        assertThat(viewOf(key).awaited()).extracting(next -> next.account().iban()).containsExactly(thief);
+        assertThat(viewOf(key).awaited())
+                .extracting(next -> next.account().iban())
+                .containsExactly(thief);
         town.officer(1).approve(away);
         Hash back = town.carryOut(new ChangeShop(shop, details)).draftOrder();
 
@@ -205,7 +225,12 @@ class ShopsIT {
                 .extracting(edition -> edition.business().account().iban())
                 .containsExactly(details.iban(), thief, details.iban());
         assertThat(town.auditor().call(new ShopHistory(shop)))
-                .extracting(edition -> edition.order().orElseThrow().approver().orElseThrow().staff().name())
+                .extracting(edition -> edition.order()
+                        .orElseThrow()
+                        .approver()
+                        .orElseThrow()
+                        .staff()
+                        .name())
                 .containsOnly("Omar Haddad");
         assertRefused(() -> town.client(key).call(new ShopHistory(officer.account())), "NotAllowed");
     }
@@ -217,13 +242,15 @@ class ShopsIT {
         PrivateKey next = newKey();
         AccountId successor = Shopkeepers.register(town, next, details);
 
-        Hash order = town.carryOut(new AdmitShop(successor, List.of(scheme), Optional.of(accountOf(lost)))).draftOrder();
+        Hash order = town.carryOut(new AdmitShop(successor, List.of(scheme), Optional.of(accountOf(lost))))
+                .draftOrder();
 
         assertThat(warnings(town.auditor(), order)).contains("shops.replaces");
         assertThat(viewOf(lost).standing()).isEqualTo(ShopStanding.REPLACED);
         assertThat(viewOf(next).standing()).isEqualTo(ShopStanding.ADMITTED);
         assertThat(places(scheme)).containsOnlyOnce("Muziekschool Fuga");
-        assertThat(town.query(new MembersContract.OrganisationOf(accountOf(lost)))).isEmpty();
+        assertThat(town.query(new MembersContract.OrganisationOf(accountOf(lost))))
+                .isEmpty();
         assertRefused(() -> town.client(lost).call(new ShopHistory(accountOf(lost))), "NotAllowed");
     }
 
@@ -242,8 +269,11 @@ class ShopsIT {
     /** The auditor's node may still be fetching the order's dossiers. */
     private List<String> warnings(ApplicationClient reader, Hash order) {
         town.catchUp();
-        return await().ignoreExceptions()
-                .until(() -> reader.call(new ShowOrder(order)).notes(), notes -> notes.stream().anyMatch(note -> !note.isWarning()))
+        return await()
+                .ignoreExceptions()
+                .until(
+                        () -> reader.call(new ShowOrder(order)).notes(),
+                        notes -> notes.stream().anyMatch(note -> !note.isWarning()))
                 .stream()
                 .filter(Note::isWarning)
                 .map(Note::key)
